@@ -22,6 +22,8 @@ final class LifeLag {
     private static final long COMMAND_PAUSE_MILLIS = 100;
     /** A healthy member is busy for at most 60 % of the time. */
     private static final long HEAVIEST_MICROS = 60_000;
+
+    private static final long THIRD_AT_MILLIS = 80;
     /** One for the member that lags, one for the preference of the autopilot, and one for another user's slow query. */
     private static final int MOST_LEADER_CHANGES = 3;
 
@@ -55,9 +57,14 @@ final class LifeLag {
         cluster.world.heavyMicros = 0;
     }
 
-    /** Commands that wait for a distant verdict reach only a third of their usual throughput, as docs/reference/limits.md says. */
+    /**
+     * Commands that wait for a distant verdict reach only a part of their usual throughput, as docs/reference/limits.md says: a third
+     * at a round trip of 80 ms, and less beyond.
+     */
     private long heaviestMicros() {
-        return life.hasDistantVerdicts() ? HEAVIEST_MICROS / 3 : HEAVIEST_MICROS;
+        return life.hasDistantVerdicts()
+                ? HEAVIEST_MICROS / 3 * THIRD_AT_MILLIS / Math.max(THIRD_AT_MILLIS, life.distance.millis())
+                : HEAVIEST_MICROS;
     }
 
     /** The process also pauses, as in a garbage collection. Many of the pauses are just too short for an election. */

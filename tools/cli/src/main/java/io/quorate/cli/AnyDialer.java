@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import javax.net.ssl.SSLException;
 
 /** Tries several dialers in turn, because an address does not show its transport. */
 record AnyDialer(List<Dialer> dialers) implements Dialer {
@@ -17,14 +16,11 @@ record AnyDialer(List<Dialer> dialers) implements Dialer {
         for (Dialer dialer : dialers) {
             try {
                 return dialer.dial(address, patience);
+            } catch (RefusedException e) {
+                throw e;
             } catch (IOException e) {
-                // The node of another transport also fails a TLS handshake.
-                if (e instanceof RefusedException && !(e.getCause() instanceof SSLException)) {
-                    throw e;
-                }
                 // A silent node may still answer, whatever the dialers of other transports say about its address.
-                failure =
-                        failure instanceof SocketTimeoutException || failure instanceof RefusedException ? failure : e;
+                failure = failure instanceof SocketTimeoutException ? failure : e;
             }
         }
         throw failure;
