@@ -53,7 +53,12 @@ public final class ClientDialer implements Dialer {
         }
         int attempt = attempts.merge(address, ThreadLocalRandom.current().nextInt(), (last, first) -> last + 1);
         InetAddress chosen = all[Math.floorMod(attempt, all.length)];
-        Optional<Credentials> credentials = source.ofVisitor(Role.CLIENT, chosen.isLoopbackAddress());
+        Optional<Credentials> credentials;
+        try {
+            credentials = source.ofVisitor(Role.CLIENT, chosen.isLoopbackAddress());
+        } catch (IOException e) {
+            throw new RefusedException(e.getMessage()); // No other node would do better.
+        }
         return ClientSocket.open(
                 new InetSocketAddress(chosen, place.port()), HostPort.group(address), patience, credentials);
     }

@@ -15,6 +15,7 @@ import io.quorate.spi.tls.CertifiedName;
 import io.quorate.spi.tls.CredentialSource;
 import io.quorate.spi.tls.Secret;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -115,9 +116,12 @@ class ProductionRisksTest {
     }
 
     @Test
-    void aCheckOnLoopbackCreatesNoSecret() {
+    void aCheckOnLoopbackCreatesNoSecretButReadsAnExistingOne() throws IOException {
         assertThat(risks(NO_DIRECTORY, 1, "127.0.0.1:1")).noneMatch(risk -> risk.contains("tls"));
         assertThat(home).isEmptyDirectory();
+        Secret.create(home.resolve(".quorate"));
+        Files.writeString(home.resolve(".quorate/secret"), "damaged");
+        assertThat(risks(NO_DIRECTORY, 1, "127.0.0.1:1")).anyMatch(risk -> risk.contains("is not a secret"));
     }
 
     @ParameterizedTest

@@ -3,7 +3,6 @@ package io.quorate.spi.tls;
 import io.quorate.api.NodeId;
 import io.quorate.spi.disk.PortableFiles;
 import io.quorate.spi.logging.GuardedLogger;
-import io.quorate.spi.plugin.Dialer.RefusedException;
 import io.quorate.spi.support.HostPort;
 import io.quorate.spi.tls.CertifiedName.Role;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import javax.security.auth.login.CredentialException;
 
 /**
  * Finds the credentials of a node, an administrator or a client. The first of these places that applies is used:
@@ -153,9 +153,9 @@ public final class CredentialSource {
      * @param role the visitor's role, which matters only with a secret
      * @param isLoopback true if the dialed address is a loopback address
      * @return the credentials; empty if the visitor must use plaintext
-     * @throws RefusedException if the credentials have never been usable, which no further attempt changes
+     * @throws IOException if the credentials have never been usable; its cause is a {@link CredentialException}
      */
-    public synchronized Optional<Credentials> ofVisitor(Role role, boolean isLoopback) throws RefusedException {
+    public synchronized Optional<Credentials> ofVisitor(Role role, boolean isLoopback) throws IOException {
         if (usesHome() && !isLoopback) {
             return Optional.empty();
         } else if (visitors.containsKey(role)) {
@@ -166,7 +166,7 @@ public final class CredentialSource {
         return Optional.ofNullable(visitors.get(role));
     }
 
-    private Optional<Credentials> first(Role role) throws RefusedException {
+    private Optional<Credentials> first(Role role) throws IOException {
         String name = role == Role.CLIENT ? "anonymous" : CertifiedName.SECRET_ADMINISTRATOR.name();
         try {
             if (!usesHome()) {
@@ -176,7 +176,7 @@ public final class CredentialSource {
                     ? Optional.of(homeSecret().credentials(role, name))
                     : Optional.empty();
         } catch (IOException e) {
-            throw new RefusedException(e.getMessage());
+            throw new IOException(e.getMessage(), new CredentialException(e.getMessage()));
         }
     }
 
@@ -199,7 +199,7 @@ public final class CredentialSource {
         }
         return variable.isEmpty() || variable.equalsIgnoreCase(NONE)
                 ? Optional.empty()
-                : Optional.of(Secret.ofVariable(VARIABLE, variable).credentials(role, name));
+                : Optional.of(Secret.read(VARIABLE, () -> variable).credentials(role, name));
     }
 
     private Credentials ofHome(NodeId node) throws IOException {
@@ -225,15 +225,20 @@ public final class CredentialSource {
         return home.resolve(".quorate").resolve(Secret.FILE);
     }
 
-    /** Users can share a home, such as /tmp. A file that another user has put there is readable only if it is open to others. */
     private Secret homeSecret() throws IOException {
+        return Secret.read(homeFile().toString(), this::homeText);
+    }
+
+    /** Users can share a home, such as /tmp. A file that another user has put there is readable only if it is open to others. */
+    private String homeText() throws IOException {
         Path file = homeFile();
+        String text = TlsFile.read(file).text();
         if (PortableFiles.isPosix(file)
                 && !PosixFilePermissions.toString(Files.getPosixFilePermissions(file))
                         .endsWith("------")) {
             throw new IOException("other users have access to " + file
                     + "; delete it, and restart the nodes, which create a new secret");
         }
-        return Secret.read(file);
+        return text;
     }
 }

@@ -40,14 +40,19 @@ public final class Secret {
     private static final Pattern ENCODED = Pattern.compile("[A-Za-z0-9+/]{42}[AEIMQUYcgkosw048]=");
 
     private final String origin;
-    private final Optional<Path> file;
+    private final Reader reader;
     private final String text;
     private final List<String> fingerprints = new ArrayList<>();
     private final CertificateAuthority authority;
 
-    private Secret(String origin, Optional<Path> file, String text) throws IOException {
+    /** Reads the present text of a secret. */
+    interface Reader {
+        String text() throws IOException;
+    }
+
+    private Secret(String origin, Reader reader, String text) throws IOException {
         this.origin = origin;
-        this.file = file;
+        this.reader = reader;
         this.text = text;
         List<CertificateAuthority> all = new ArrayList<>();
         try {
@@ -124,7 +129,10 @@ public final class Secret {
      */
     public static Optional<Secret> in(Path place) throws IOException {
         Optional<Path> file = fileIn(place);
-        return file.isPresent() ? Optional.of(read(file.get())) : Optional.empty();
+        return file.isPresent()
+                ? Optional.of(read(
+                        file.get().toString(), () -> TlsFile.read(file.get()).text()))
+                : Optional.empty();
     }
 
     static Optional<Path> fileIn(Path place) {
@@ -137,18 +145,14 @@ public final class Secret {
                 : Optional.empty();
     }
 
-    static Secret read(Path file) throws IOException {
-        return new Secret(file.toString(), Optional.of(file), TlsFile.read(file).text());
+    static Secret read(String origin, Reader reader) throws IOException {
+        return new Secret(origin, reader, reader.text());
     }
 
-    static Secret ofVariable(String name, String value) throws IOException {
-        return new Secret(name, Optional.empty(), value);
-    }
-
-    /** Reads the file again. Returns nothing if it has not changed. */
+    /** Reads the text again. Returns nothing if it has not changed. */
     Optional<Secret> changed() throws IOException {
-        String now = file.isPresent() ? TlsFile.read(file.get()).text() : text;
-        return now.equals(text) ? Optional.empty() : Optional.of(new Secret(origin, file, now));
+        String now = reader.text();
+        return now.equals(text) ? Optional.empty() : Optional.of(new Secret(origin, reader, now));
     }
 
     /**

@@ -44,7 +44,7 @@ final class TlsFailures {
     static Optional<String> reason(Throwable failure, Secret secret, Role holder) {
         Throwable last = last(failure);
         if (last instanceof EOFException && holder != Role.NODE) {
-            return Optional.of(CLOSED + ". In that case, connect without a secret: set QUORATE_SECRET=none");
+            return Optional.of(CLOSED + ". In that case, set QUORATE_SECRET=none, and give no TLS directory");
         } else if (isUntrusted(last) || (isAlert(last) && last.getMessage().matches(".*(certificate|unknown_ca).*"))) {
             return Optional.of("it uses another secret or CA: " + advice(secret, holder));
         }

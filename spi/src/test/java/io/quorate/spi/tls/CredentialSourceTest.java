@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.api.NodeId;
 import io.quorate.spi.disk.PortableFiles;
-import io.quorate.spi.plugin.Dialer.RefusedException;
 import io.quorate.spi.tls.CertifiedName.Role;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +25,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.X509KeyManager;
+import javax.security.auth.login.CredentialException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -159,14 +159,15 @@ class CredentialSourceTest {
     @Test
     void onlyItsOwnerHasAccessToTheHomeSecret() throws IOException {
         assumeTrue(PortableFiles.isPosix(home));
-        node(with(""));
+        Credentials running = node(with(""));
         Path file = home.resolve(".quorate/secret");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                 .isEqualTo("rw-------");
 
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
         assertThatThrownBy(() -> node(with(""))).hasMessageContaining("other users have access to " + file);
-        assertThatThrownBy(() -> with("").ofVisitor(Role.CLIENT, true)).isInstanceOf(RefusedException.class);
+        assertThatThrownBy(() -> with("").ofVisitor(Role.CLIENT, true)).hasCauseInstanceOf(CredentialException.class);
+        assertThatThrownBy(running::renewed).hasMessageContaining("other users have access");
     }
 
     @Test

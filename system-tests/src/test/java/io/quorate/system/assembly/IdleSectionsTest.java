@@ -62,6 +62,15 @@ final class IdleSectionsTest extends StorageCluster {
     }
 
     @Test
+    void anotherTransportGetsAWarningAboutTls() {
+        String settings = "transport = unix, transport-unix.directory = sockets, transport-tcp.tls.directory = certs";
+        assertThat(Quorate.with()
+                        .risks(config(1, storage("file", "log") + settings))
+                        .toString())
+                .contains("may serve without TLS");
+    }
+
+    @Test
     void aGrpcPortCannotServeBothKinds() {
         String settings =
                 storage("file", "log") + "transport = grpc, transport-grpc.tls { plain = accepted, directory = certs }";

@@ -18,9 +18,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node with other credentials than its cluster says so in its health, and recovers when it gets the right ones. */
@@ -80,21 +80,27 @@ final class WrongSecretTest {
         }
     }
 
-    @Test
-    void aMemberAmongPlaintextNodesNamesTheFirstStepOfTheUpgrade() throws IOException {
-        try (Members<Bank> members = new Members<>(directory.resolve("data"), 3, Bank.MACHINE, Members.PLAINTEXT)) {
+    private static String plaintext(String transport) {
+        return transport.equals("tcp") ? Members.PLAINTEXT : "transport = grpc, transport-grpc.tls.plain = accepted";
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tcp", "grpc"})
+    void aMemberAmongPlaintextNodesNamesTheFirstStepOfTheUpgrade(String transport) throws IOException {
+        try (Members<Bank> members = new Members<>(directory.resolve("data"), 3, Bank.MACHINE, plaintext(transport))) {
             members.replica("n1").close();
-            members.start("n1", settings("tcp", "new"));
-            awaitHealth(members.replica("n1"), "it runs without TLS", "first set transport-tcp.tls.plain = accepted");
+            members.start("n1", settings(transport, "new"));
+            awaitHealth(
+                    members.replica("n1"), "it runs without TLS", "transport-" + transport + ".tls.plain = accepted");
         }
     }
 
     /** Its members list allows it to form a cluster alone, if it finds none at the address of join. */
     @ParameterizedTest
-    @ValueSource(strings = {"tcp", "grpc"})
-    void aNewNodeFormsNoSecondClusterBesideOneThatItCannotJoin(String transport) throws IOException {
-        try (Members<Bank> members =
-                new Members<>(directory.resolve("data"), 1, Bank.MACHINE, settings(transport, "right"))) {
+    @CsvSource({"tcp, uses another secret", "grpc, uses another secret", "tcp, without TLS", "grpc, without TLS"})
+    void aNewNodeFormsNoSecondClusterBesideOneThatItCannotJoin(String transport, String cause) throws IOException {
+        String theirs = cause.contains("secret") ? settings(transport, "right") : plaintext(transport);
+        try (Members<Bank> members = new Members<>(directory.resolve("data"), 1, Bank.MACHINE, theirs)) {
             String text = "cluster = bank, protocol = raft, node = n9, members.n9 = \"" + FreePorts.address()
                     + "\", join = [\""
                     + members.address("n1") + "\"], storage-file.directory = "
@@ -102,7 +108,7 @@ final class WrongSecretTest {
                     + ", " + settings(transport, "wrong");
             try (Replica<Bank> newcomer =
                     Quorate.start(ConfigFactory.parseString(text).atKey("quorate"), Bank.MACHINE)) {
-                awaitHealth(newcomer, "is refused at " + members.address("n1") + " of join", "uses another secret");
+                awaitHealth(newcomer, "is refused at " + members.address("n1") + " of join", cause);
                 assertThat(newcomer.status().configuration()).isEmpty();
             }
         }

@@ -96,6 +96,17 @@ final class DefaultSecurityTest {
     }
 
     @Test
+    void aMalformedSecretIsAUsageErrorAndIsNotQuoted() throws IOException {
+        Child.Result result = as("anna", "admin", "--connect", address, "status")
+                .with(Map.of("QUORATE_SECRET", "hunter2"))
+                .run();
+        assertThat(result.output())
+                .contains("QUORATE_SECRET is not a secret")
+                .doesNotContain("hunter2", "no node answers");
+        assertThat(result.exitCode()).isEqualTo(2);
+    }
+
+    @Test
     void aUserWithoutAHomeFollowsTheAdvice() throws IOException {
         configure("transport = tcp");
         assertThat(as(NO_HOME, "serve", "n1.conf").run().output())

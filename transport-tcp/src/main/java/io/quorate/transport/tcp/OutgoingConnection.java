@@ -58,12 +58,12 @@ final class OutgoingConnection extends Connection {
     }
 
     /**
-     * True if the next attempt can do without TLS, because the peer did not answer the handshake of TLS. A refused
-     * certificate is no such reason: a plain connection would hide the mistake until the end of the switch.
+     * True if the peer did not answer the TLS handshake, and may therefore use plaintext. A refused certificate is no such case:
+     * a plain connection would hide the mistake until the end of the switch.
      */
-    boolean canBePlain() {
+    boolean mayLackTls() {
         boolean peerSpeaksTls = hasTlsFailed || certified().isPresent();
-        return transport().settings().acceptsPlain() && isEncrypted() && hasOpened && !peerSpeaksTls;
+        return isEncrypted() && hasOpened && !peerSpeaksTls;
     }
 
     @Override

@@ -20,10 +20,6 @@ import java.util.stream.Stream;
  * {@link #send}; all other methods run in the event loop.
  */
 final class PeerLink {
-    static final String PLAINTEXT =
-            "it runs without TLS. To upgrade a running cluster, first set transport-tcp.tls.plain = accepted"
-                    + " on this node (docs/tls.md)";
-
     private static final GuardedLogger LOG = new GuardedLogger(TcpTransport.class);
     /** Without this limit, a peer could cause handshakes and log lines as fast as it can connect. */
     private static final int MAX_SKIPPED_PAUSES = 8;
@@ -40,6 +36,7 @@ final class PeerLink {
     private int skippedPauses;
 
     private boolean closed;
+    private boolean isProbing;
     /** The present attempt to open a connection; null between attempts. */
     private OutgoingConnection attempt;
     /** True if the next attempt must do without TLS. */
@@ -172,14 +169,28 @@ final class PeerLink {
             }
         } else if (connection == attempt) {
             attempt = null;
-            isPlain = connection.canBePlain();
+            isPlain = connection.mayLackTls() && transport.settings().acceptsPlain();
             if (isPlain) {
                 transport.warn(
                         "plain " + peer, () -> "connecting to " + peer + " without TLS, as tls.plain allows: " + why);
                 connect(connection.address());
             } else {
                 failed(why);
+                if (connection.mayLackTls()) {
+                    findCause();
+                }
             }
+        }
+    }
+
+    /** A node without TLS only closes the connection, as a proxy without a node does. A probe tells them apart. */
+    private void findCause() {
+        if (!isProbing) {
+            isProbing = true;
+            var unused = Probe.of(transport, address).whenComplete((there, failure) -> {
+                isProbing = false;
+                Probe.distrust(failure).filter(why -> !closed).ifPresent(this::untrusted);
+            });
         }
     }
 

@@ -20,11 +20,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Finds out which node listens at an address. The event loop completes the answer, so never after its end. */
 record Probe(TransportContext transport, Supplier<VisitorSocket> sockets, CompletableFuture<Hello> answer) {
@@ -100,7 +102,7 @@ record Probe(TransportContext transport, Supplier<VisitorSocket> sockets, Comple
             return TcpConversation.open(
                     socket, address, knock, patience, transport.tls().map(TransportTls::credentials));
         } catch (TlsFailedException e) {
-            if (Credentials.isDistrust(e) && !transport.settings().acceptsPlain()) {
+            if (Credentials.isDistrust(e)) {
                 throw untrusted(e.getMessage());
             }
             return openPlain(address, knock, e);
@@ -125,7 +127,17 @@ record Probe(TransportContext transport, Supplier<VisitorSocket> sockets, Comple
         } catch (IOException e) {
             throw failure;
         }
-        throw untrusted(PeerLink.PLAINTEXT);
+        throw untrusted(
+                "it runs without TLS. To upgrade a running cluster, first set transport-tcp.tls.plain = accepted on this node"
+                        + " (docs/tls.md)");
+    }
+
+    /** Returns the reason of a probe that has failed for the credentials. The failure may be null. */
+    static Optional<String> distrust(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .filter(CertificateException.class::isInstance)
+                .findFirst()
+                .map(Throwable::getMessage);
     }
 
     private static IOException untrusted(String why) {

@@ -20,6 +20,10 @@ final class CallFailures {
     private static final String LET_PASS =
             "let the service " + ConnectMethod.SERVICE + " pass the server's interceptors and proxies";
 
+    private static final String PLAINTEXT =
+            "it runs without TLS. To reach it, a node needs transport-grpc.tls.plain = accepted, and a"
+                    + " client or a command needs QUORATE_SECRET=none (docs/tls.md)";
+
     private CallFailures() {}
 
     /** Explains a call that no replica has accepted. Only the certain absence of a replica is a ConnectException. */
@@ -30,6 +34,9 @@ final class CallFailures {
                 return new SocketTimeoutException("connect timed out");
             } else if (cause instanceof ConnectException || cause instanceof NoRouteToHostException) {
                 return (IOException) cause;
+            } else if (cause.getClass().getSimpleName().equals("NotSslRecordException")) {
+                return (IOException)
+                        new Dialer.RefusedException(PLAINTEXT).initCause(new CertificateException(PLAINTEXT));
             } else if (cause instanceof SSLHandshakeException) {
                 String why = own.orElseThrow().explain(cause);
                 return (IOException) new Dialer.RefusedException(why)
@@ -55,7 +62,7 @@ final class CallFailures {
                 new SocketException(report(
                         status,
                         isBrokenConnection(status)
-                                ? "check that the node runs with the transport grpc, and that both ends or neither use TLS (QUORATE_SECRET=none turns it off for a client)"
+                                ? "check that the node runs with the transport grpc, and that both ends or neither use TLS"
                                 : LET_PASS));
         };
     }

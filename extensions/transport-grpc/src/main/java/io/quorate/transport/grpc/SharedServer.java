@@ -33,7 +33,7 @@ final class SharedServer {
     static synchronized Streams.Listener listen(InetSocketAddress place, String address, Optional<GrpcTls> tls)
             throws IOException {
         SharedServer shared = RUNNING.getOrDefault(place, new SharedServer());
-        if (shared.users.stream().anyMatch(other -> !other.map(GrpcTls::name).equals(tls.map(GrpcTls::name)))) {
+        if (shared.users.stream().anyMatch(other -> !isAlike(other, tls))) {
             throw new BindException("cannot listen at " + address + ": another replica of this process uses the port;"
                     + " all groups of a port need the same node name and the same transport-grpc.tls.directory");
         }
@@ -44,6 +44,10 @@ final class SharedServer {
             RUNNING.put(place, shared);
         }
         return listener;
+    }
+
+    private static boolean isAlike(Optional<GrpcTls> one, Optional<GrpcTls> other) {
+        return one.isPresent() && other.isPresent() ? one.get().isLike(other.get()) : one.equals(other);
     }
 
     private void start(InetSocketAddress place) throws BindException {

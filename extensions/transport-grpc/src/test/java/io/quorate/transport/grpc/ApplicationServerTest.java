@@ -20,6 +20,7 @@ import io.quorate.spi.Reception;
 import io.quorate.spi.plugin.Dialer;
 import io.quorate.spi.stream.StreamTransport;
 import io.quorate.spi.stream.Streams;
+import io.quorate.spi.tls.CredentialSource;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.contract.TransportNode;
 import java.io.EOFException;
@@ -181,7 +182,8 @@ final class ApplicationServerTest {
         TransportNode node = new TransportNode(hello, new StreamTransport(streams), PATIENCE);
         node.transport().receive(new Echo());
         open.push(node.start()::close);
-        try (Dialer.Conversation visit = new GrpcDialer().forClients().dial(address, PATIENCE)) {
+        try (Dialer.Conversation visit =
+                new GrpcDialer(CredentialSource.none()).forClients().dial(address, PATIENCE)) {
             visit.say(ByteBuffer.allocate(20_000));
             assertThatThrownBy(() -> visit.hear(PATIENCE)).hasMessageContaining("maxInboundMessageSize");
         }
@@ -230,7 +232,7 @@ final class ApplicationServerTest {
             call.close(code.toStatus().withDescription("not today"), new Metadata());
             return false;
         })));
-        assertThatThrownBy(() -> new GrpcDialer().dial(address, PATIENCE))
+        assertThatThrownBy(() -> new GrpcDialer(CredentialSource.none()).dial(address, PATIENCE))
                 .hasMessageContainingAll(code.name(), "not today", advice)
                 .hasMessageNotContaining("TLS");
     }

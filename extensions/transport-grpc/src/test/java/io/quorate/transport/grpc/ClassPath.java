@@ -1,9 +1,9 @@
 package io.quorate.transport.grpc;
 
 import io.quorate.spi.stream.Streams;
+import io.quorate.spi.tls.CredentialSource;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /** Loads this module again, as in an application that lacks some packages. */
@@ -15,7 +15,7 @@ final class ClassPath extends ClassLoader {
         this.missing = missing;
     }
 
-    static Streams without(String prefix, Optional<Path> certificate) throws ReflectiveOperationException {
+    static Streams without(String prefix, Optional<CredentialSource> certificate) throws ReflectiveOperationException {
         return (Streams) new ClassPath(prefix)
                 .loadClass(GrpcStreams.class.getName())
                 .getConstructor(Optional.class, Optional.class, Optional.class)

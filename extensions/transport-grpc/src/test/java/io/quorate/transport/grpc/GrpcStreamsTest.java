@@ -18,6 +18,7 @@ import io.quorate.spi.tls.CertifiedName;
 import io.quorate.spi.tls.CertifiedName.Role;
 import io.quorate.spi.tls.CredentialSource;
 import io.quorate.spi.tls.Credentials;
+import io.quorate.spi.tls.Secret;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.contract.TransportNode;
 import java.io.IOException;
@@ -156,7 +157,8 @@ final class GrpcStreamsTest {
         assertRefused(dialer(Role.ADMIN, "anna").forClients(), "not for quorate://shop/client/");
         Path foreign = issue(new CertifiedName("bank", Role.ADMIN, "bob"), Duration.ofDays(1));
         assertRefused(new GrpcDialer().certified(foreign), "not for quorate://shop/admin/");
-        assertThatThrownBy(() -> names(new GrpcDialer(), address)).hasMessageContaining("TLS");
+        assertThatThrownBy(() -> names(new GrpcDialer(CredentialSource.none()), address))
+                .hasMessageContaining("TLS");
         authority = newAuthority();
         assertRefused(dialer(Role.ADMIN, "anna"), "no certificate of an authority");
     }
@@ -202,6 +204,21 @@ final class GrpcStreamsTest {
     }
 
     @Test
+    void groupsWithDifferentSecretsCannotShareAPort(@TempDir Path secrets) throws IOException {
+        String shared = FreePorts.address();
+        start("n1", shared + "/1", withSecret(secrets.resolve("one")));
+        start("n1", shared + "/2", withSecret(secrets.resolve("one")));
+        assertThatThrownBy(() -> start("n1", shared + "/3", withSecret(secrets.resolve("other"))))
+                .hasMessageContaining("tls.directory");
+    }
+
+    private static Streams withSecret(Path place) throws IOException {
+        Secret.create(place);
+        return new GrpcStreams(
+                Optional.empty(), Optional.of(CredentialSource.of(Optional.of(place))), Optional.empty());
+    }
+
+    @Test
     void aNewAuthorityEndsOldConnectionsAndServesNewOnes() throws IOException {
         TransportNode node = start("n1", address, streams(Role.NODE, "n1"));
         Dialer anna = dialer(Role.ADMIN, "anna");
@@ -218,7 +235,8 @@ final class GrpcStreamsTest {
 
     @Test
     void aNodeWithoutShadedNettyUsesTheNettyOfItsApplication() throws Exception {
-        Streams unshaded = ClassPath.without("io.grpc.netty.shaded.", Optional.of(issue(Role.NODE, "n1")));
+        CredentialSource source = CredentialSource.of(Optional.of(issue(Role.NODE, "n1")));
+        Streams unshaded = ClassPath.without("io.grpc.netty.shaded.", Optional.of(source));
         TransportNode node = start("n1", address, unshaded);
         TransportNode peer = start("n2", FreePorts.address(), streams(Role.NODE, "n2"));
         node.dial(peer);
@@ -309,7 +327,7 @@ final class GrpcStreamsTest {
         try {
             assertThat(names(anna, address)).isEqualTo("anna -");
             assertRefused(new GrpcDialer().certified(foreign), "a certificate of its CA");
-            assertThatThrownBy(() -> names(new GrpcDialer(), "127.0.0.1:" + plain.getPort()))
+            assertThatThrownBy(() -> names(new GrpcDialer(CredentialSource.none()), "127.0.0.1:" + plain.getPort()))
                     .hasMessageContaining("only connections with TLS");
         } finally {
             server.shutdownNow();

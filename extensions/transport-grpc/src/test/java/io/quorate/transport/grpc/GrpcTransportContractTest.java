@@ -3,6 +3,7 @@ package io.quorate.transport.grpc;
 import io.quorate.spi.Transport;
 import io.quorate.spi.plugin.Dialer;
 import io.quorate.spi.stream.StreamTransport;
+import io.quorate.spi.tls.CredentialSource;
 import io.quorate.testkit.contract.TransportContract;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,6 @@ class GrpcTransportContractTest extends TransportContract {
 
     @Override
     protected Optional<Dialer> dialer() {
-        return Optional.of(new GrpcDialer());
+        return Optional.of(new GrpcDialer(CredentialSource.none()));
     }
 }
