@@ -38,11 +38,15 @@ final class HostProcess implements AutoCloseable {
     private final CompletableFuture<Void> listening;
 
     HostProcess(Build build, Path log) throws IOException {
+        this(build, log, Map.of());
+    }
+
+    HostProcess(Build build, Path log, Map<String, String> variables) throws IOException {
         this.build = build;
         this.log = log;
         Child.Command command = Child.command(build.command(log.getParent()));
         build.setup().prepare(command.builder().environment(), log.getParent());
-        child = command.converse(log);
+        child = command.with(variables).converse(log);
         requests = new PrintWriter(child.process().outputWriter(StandardCharsets.UTF_8), true);
         listening = child.listen(line -> complete(line.split("\t", 3)));
         listening.whenComplete((nothing, failure) -> failOpenRequests());

@@ -20,23 +20,24 @@ record RemoteClient(String name, HostProcess host) implements Caller {
     static RemoteClient connect(Cluster cluster, int number, HostProcess host, String transport) {
         Node node = cluster.node(number);
         RemoteClient client = new RemoteClient("the client of " + node, host);
-        client.ask(
-                "connect", cluster.application().program(), (transport.equals("grpc") ? "grpc:" : "") + node.address());
-        return client;
+        return client.connect(cluster, transport, node.address());
     }
 
-    /** Connects over TCP, with all nodes as seeds. Any number of these clients can share a process. */
-    static RemoteClient connect(Cluster cluster, HostProcess host, Optional<Path> credentials) {
-        RemoteClient client = new RemoteClient(
-                "client " + NUMBERS.incrementAndGet() + " of build "
-                        + host.build().name(),
-                host);
+    /** Connects with all nodes as seeds. Any number of these clients can share a process. */
+    static RemoteClient connect(Cluster cluster, HostProcess host, String transport, Optional<Path> credentials) {
+        String name = "client " + NUMBERS.incrementAndGet() + " of build "
+                + host.build().name();
         String seeds = cluster.nodes().stream().map(Node::address).collect(Collectors.joining(","));
-        client.ask(
-                "connect",
-                cluster.application().program(),
-                seeds + credentials.map(path -> " " + path).orElse(""));
-        return client;
+        return new RemoteClient(name, host)
+                .connect(
+                        cluster,
+                        transport,
+                        seeds + credentials.map(path -> " " + path).orElse(""));
+    }
+
+    private RemoteClient connect(Cluster cluster, String transport, String target) {
+        ask("connect", cluster.application().program(), (transport.equals("grpc") ? "grpc:" : "") + target);
+        return this;
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -19,16 +20,18 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Follows the procedures of {@code docs/tls.md} under load, beginning with nodes of 0.9.0. No write may fail.
  *
- * <p>The tests share their processes, because starting a JVM takes most of the time. At the deep level, each node has its own. No
- * process has {@code QUORATE_SECRET}, and all share a temporary home.
+ * <p>The tests share their processes, because starting a JVM takes most of the time. At the deep level, each node has its own. They
+ * do not inherit {@code QUORATE_SECRET}, and share a temporary home.
  */
 @Tag(Baseline.TAG)
 class SwitchToSecretTest {
@@ -52,6 +55,7 @@ class SwitchToSecretTest {
 
     private Cluster cluster;
     private BusyCluster busy;
+    private String transport = "tcp";
 
     @BeforeAll
     static void launch() throws IOException {
@@ -71,7 +75,12 @@ class SwitchToSecretTest {
     }
 
     private static HostProcess launch(Build build) throws IOException {
-        HostProcess process = new HostProcess(build, home.resolve(build.name() + "-" + PROCESSES.size() + ".log"));
+        return launch(build, Map.of());
+    }
+
+    private static HostProcess launch(Build build, Map<String, String> variables) throws IOException {
+        Path log = home.resolve(build.name() + "-" + PROCESSES.size() + ".log");
+        HostProcess process = new HostProcess(build, log, variables);
         PROCESSES.add(process);
         return process;
     }
@@ -90,6 +99,11 @@ class SwitchToSecretTest {
 
     static List<String> raftFirst() {
         return Level.protocols("raft");
+    }
+
+    static Stream<Arguments> protocolsAndTransports() {
+        return Stream.of(Arguments.of("raft", "tcp"), Arguments.of("omnipaxos", "grpc"))
+                .limit(Level.isDeep() ? 2 : 1);
     }
 
     static List<String> omnipaxosFirst() {
@@ -200,9 +214,10 @@ class SwitchToSecretTest {
     }
 
     /** The programs of 0.9.0 take part with certificates that are issued from the secret. */
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("raftFirst")
-    void aRotationKeepsAllClientsAndLocksTheOldSecretOut(String protocol) throws IOException {
+    @ParameterizedTest(name = "{0} over {1}")
+    @MethodSource("protocolsAndTransports")
+    void aRotationKeepsAllClientsAndLocksTheOldSecretOut(String protocol, String transport) throws IOException {
+        this.transport = transport;
         String before = quorate(user, "secret").strip();
         String after = quorate(user, "secret").strip();
         List<Path> holders =
@@ -211,7 +226,8 @@ class SwitchToSecretTest {
         distribute(holders, before);
         issue(issuer, before);
         Path stolen = issue(directory.resolve("stolen"), before);
-        start(protocol, upgraded, node -> tls(directory.resolve(node.name())));
+        Function<Node, String> settings = node -> tls(directory.resolve(node.name()));
+        start(protocol, upgraded, settings);
         busy.add(connect(user, Optional.of(directory.resolve("client"))));
         busy.add(connect(user, Optional.of(issuer.resolve("worker"))));
         busy.add(connect(oldUser, Optional.of(issuer.resolve("worker"))));
@@ -231,9 +247,38 @@ class SwitchToSecretTest {
         Files.writeString(stolen.resolve("worker/ca.pem"), Files.readString(issuer.resolve("worker/ca.pem")));
         assertThatThrownBy(() -> connect(user, Optional.of(stolen))).hasMessageContaining("uses another secret");
         assertThatThrownBy(() -> connect(user, Optional.of(stolen.resolve("worker"))))
-                .hasMessageContaining("TLS has failed");
+                .hasMessageContaining("refuses the certificate of this end");
+
+        // Until now, the certificates came with both CAs. The restart makes their holders connect again.
+        issue(issuer, after);
+        busy.restartOneByOne(upgraded, settings, () -> {});
         compareStates(oldUser, Optional.of(issuer.resolve("anna")));
         busy.finish();
+    }
+
+    @Tag("search")
+    @Test
+    void aSecretInTheVariableIsRotatedWithThreeRollingRestarts() throws IOException {
+        String before = quorate(user, "secret").strip();
+        String after = quorate(user, "secret").strip();
+        HostProcess first = launchWithSecrets(before);
+        start("raft", Collections.nCopies(3, first), node -> "");
+        Caller client = busy.add(connect(first, NONE));
+
+        for (String secrets : List.of(before + "," + after, after + "," + before, after)) {
+            HostProcess next = launchWithSecrets(secrets);
+            busy.restartOneByOne(Collections.nCopies(3, next), node -> "", () -> {});
+            Caller previous = client;
+            client = busy.add(connect(next, NONE));
+            busy.stop(previous);
+        }
+
+        assertThatThrownBy(() -> connect(first, NONE)).hasMessageContaining("uses another secret");
+        busy.finish();
+    }
+
+    private static HostProcess launchWithSecrets(String secrets) throws IOException {
+        return launch(user.build(), Map.of("QUORATE_SECRET", secrets));
     }
 
     private static void distribute(List<Path> holders, String... secrets) throws IOException {
@@ -263,15 +308,16 @@ class SwitchToSecretTest {
     private void start(String protocol, List<HostProcess> hosts, Function<Node, String> settings) throws IOException {
         String rights = "quorate.clients.allow.worker = [ledger]\n";
         cluster = Cluster.create(directory, "orders", protocol, Application.EVERYDAY, rights);
+        cluster.useTransport(transport);
         busy = new BusyCluster(cluster, hosts, settings);
     }
 
-    private static String tls(Path credentials) {
-        return "quorate.transport-tcp.tls.directory = \"" + credentials + "\"\n";
+    private String tls(Path credentials) {
+        return "quorate.transport-" + transport + ".tls.directory = \"" + credentials + "\"\n";
     }
 
     private Caller connect(HostProcess process, Optional<Path> credentials) {
-        return RemoteClient.connect(cluster, process, credentials);
+        return RemoteClient.connect(cluster, process, transport, credentials);
     }
 
     /** Asks n1, which is the first node to be restarted. */
