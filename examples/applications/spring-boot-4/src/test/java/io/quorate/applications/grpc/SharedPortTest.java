@@ -124,8 +124,7 @@ class SharedPortTest {
                 "quorate.transport-grpc.tls.directory=" + directory.resolve("n1"),
                 "quorate.clients.allow.worker=Sum");
         application = SpringApplication.run(
-                GrpcApplication.class,
-                settings.map("--"::concat).toArray(String[]::new));
+                GrpcApplication.class, settings.map("--"::concat).toArray(String[]::new));
         replica = application.getBean(Replica.class);
         await().atMost(Duration.ofMinutes(1)).until(() -> replica.status().canServe());
     }
