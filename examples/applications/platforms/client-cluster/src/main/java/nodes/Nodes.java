@@ -16,12 +16,8 @@ public final class Nodes {
         Instant from = Instant.now().minusSeconds(60);
         Instant until = from.plusSeconds(3_600);
         CertificateAuthority authority = CertificateAuthority.create(from);
-        authority
-                .issue(new CertifiedName("tickets", Role.NODE, "n1"), from, until)
-                .write(Path.of("n1"));
-        authority
-                .issue(new CertifiedName("tickets", Role.CLIENT, "kiosk"), from, until)
-                .write(Path.of("kiosk"));
+        authority.issue(new CertifiedName("tickets", Role.NODE, "n1"), from, until).write(Path.of("n1"));
+        authority.issue(new CertifiedName("tickets", Role.CLIENT, "kiosk"), from, until).write(Path.of("kiosk"));
 
         start(22031, "clients.allow.anonymous = [Draw]");
         start(22032, "clients.allow.kiosk = [Draw], transport-tcp.tls.directory = n1");
