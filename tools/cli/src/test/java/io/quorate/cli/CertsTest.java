@@ -128,15 +128,7 @@ final class CertsTest {
             admin(0, nodes, "n1", ".", "status");
             assertThat(admin(1, nodes, "n1", "worker", "status")).contains("only administrators");
             assertThat(admin(1, nodes, "n1", "", "status")).contains("uses another secret");
-            admin(
-                    0,
-                    nodes,
-                    "n1",
-                    "",
-                    "--config",
-                    nodes.fileWith("n1", "protocol = raft, join = [\"" + nodes.address("n2") + "\"]")
-                            .toString(),
-                    "status");
+            admin(0, nodes, "n1", "", "--config", nodes.file("n1").toString(), "status");
         }
     }
 
