@@ -105,7 +105,9 @@ class LoopbackNameTest {
     void theCheckTheLogAndTheHealthNameTheCauseOnlyIfPeersCannotConnect(String transport) throws IOException {
         String spread = "quorate.members { n1 = \"db1:PORT\", n2 = \"db2:PORT\" }\n";
         String bind = "transport-" + transport + ".bind";
-        String chosen = transport.equals("grpc") ? spread + "own-server = true" : spread.replace("db1", "localhost");
+        String chosen = transport.equals("grpc")
+                ? spread + "own-server = true, quorate.transport-grpc.tls.plain = accepted"
+                : spread.replace("db1", "localhost");
 
         List<String> outputs = run(
                 file("member", transport, spread),

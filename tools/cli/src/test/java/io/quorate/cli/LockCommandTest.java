@@ -163,7 +163,7 @@ class LockCommandTest extends LockCommandCase {
                 "true");
         assertThat(lock(2, "--tls", certs.resolve("audit").toString(), "a", "--", "true"))
                 .contains("lacks the right");
-        assertThat(lock(2, "a -- true")).contains("only connections with TLS");
+        assertThat(lock(2, "a -- true")).contains("uses another secret or CA", "Give it its certificate");
     }
 
     @Test

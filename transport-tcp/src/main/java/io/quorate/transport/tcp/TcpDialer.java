@@ -55,8 +55,15 @@ public final class TcpDialer implements Dialer {
             VisitorSocket socket = new VisitorSocket(HostPort.group(address));
             return TcpConversation.open(socket, there, Handshake.Knock.VISIT, patience, credentials);
         } catch (TlsFailedException e) {
-            // A connection that has only ended may have met a proxy without a node, or another transport.
-            throw Credentials.isDistrust(e) ? new RefusedException(e.getMessage()) : e;
+            // A secret applies unasked, so a connection that has only ended may have met another transport, or a proxy
+            // without a node.
+            if (!Credentials.isDistrust(e) && !source.hasCertificate()) {
+                throw e;
+            }
+            // The cause tells a refused certificate from a connection that has only ended, which may work next time.
+            RefusedException refusal = new RefusedException(e.getMessage());
+            refusal.initCause(e.getCause());
+            throw refusal;
         }
     }
 }
