@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
-import io.quorate.Quorate;
 import io.quorate.api.Replica;
 import io.quorate.api.StartException;
 import io.quorate.api.StartException.Subject;
@@ -18,6 +17,7 @@ import io.quorate.spi.support.HostPort;
 import io.quorate.spi.tls.CertificateAuthority;
 import io.quorate.spi.tls.CertifiedName;
 import io.quorate.spi.tls.CertifiedName.Role;
+import io.quorate.spi.tls.CredentialSource;
 import io.quorate.spi.tls.Credentials;
 import io.quorate.spi.tls.PemFiles;
 import io.quorate.system.client.Bank.Balance;
@@ -119,7 +119,9 @@ class ClientCertificatesTest {
 
     @Test
     void aPlainClientIsRefused() {
-        assertRefused(clients(), Subject.REFUSED, "only connections with TLS", "give the client a certificate");
+        Clients plain = clients().dialer(new ClientDialer(CredentialSource.none()));
+        assertRefused(plain, Subject.REFUSED, "only connections with TLS", "give the client a certificate");
+        assertRefused(clients(), Subject.REFUSED, "uses another secret or CA", "Give it its certificate");
     }
 
     @Test
@@ -207,13 +209,13 @@ class ClientCertificatesTest {
                 + FreePorts.address() + "\" }, storage-file.directory = "
                 + ConfigUtil.quoteString(
                         directory.resolve("n2-" + more.length()).toString()) + "\n" + more + "}";
-        return Quorate.start(ConfigFactory.parseString(text), Bank.MACHINE);
+        return Members.builder(more).start(ConfigFactory.parseString(text), Bank.MACHINE);
     }
 
     /** Records the handshake of a real node. */
     private static byte[] greetingOfN2() throws IOException {
         try (ServerSocket n1 = new ServerSocket(0, 8, InetAddress.getByName("127.0.0.1"));
-                Replica<Bank> n2 = startN2("127.0.0.1:" + n1.getLocalPort(), "")) {
+                Replica<Bank> n2 = startN2("127.0.0.1:" + n1.getLocalPort(), Members.PLAINTEXT)) {
             while (true) {
                 try (Socket socket = n1.accept()) {
                     byte[] bytes = handshake(socket);

@@ -63,13 +63,17 @@ final class Members<S> implements AutoCloseable {
                 + "storage-file.directory = "
                 + ConfigUtil.quoteString(directory.resolve(node).toString()) + "\n"
                 + own.replace("NODE", node) + "\n}";
-        QuorateBuilder builder = own.startsWith(PLAINTEXT)
+        replicas.put(node, builder(own).start(ConfigFactory.parseString(text), machine));
+    }
+
+    /** Returns the builder for a node with these settings. */
+    static QuorateBuilder builder(String settings) {
+        return settings.startsWith(PLAINTEXT)
                 ? Quorate.builder()
                         .replace(
                                 Transport.class,
                                 () -> new TcpTransport(TcpSettings.defaults().withoutTls()))
                 : Quorate.builder();
-        replicas.put(node, builder.start(ConfigFactory.parseString(text), machine));
     }
 
     String address(String node) {
