@@ -134,13 +134,14 @@ final class SlowHandshakeTest {
     @Test
     void aMissingCertificateIsRefusedWithoutWaiting() {
         startNode(true);
-        assertRefused(List.of(), "add --tls");
+        assertRefused(List.of(), "Add --tls with your certificate");
     }
 
     @Test
     void aCertificateForANodeWithoutTlsIsRefusedWithoutWaiting() {
+        nodes.usePlaintext();
         startNode(false);
-        assertRefused(certify("certs"), "TLS has failed");
+        assertRefused(certify("certs"), "perhaps it runs without TLS");
     }
 
     /** A command that waited for its timeout would exceed that of the test. */
