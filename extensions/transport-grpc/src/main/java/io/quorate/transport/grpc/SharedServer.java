@@ -47,7 +47,7 @@ final class SharedServer {
     }
 
     private static boolean isAlike(Optional<GrpcTls> one, Optional<GrpcTls> other) {
-        return one.isPresent() && other.isPresent() ? one.get().isLike(other.get()) : one.equals(other);
+        return (one.isPresent() && other.isPresent()) ? one.get().isLike(other.get()) : one.equals(other);
     }
 
     private void start(InetSocketAddress place) throws BindException {
