@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.cli.Main;
+import io.quorate.coordination.Coordination;
 import io.quorate.spi.tls.Secret;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.internal.platform.Child;
@@ -31,12 +32,23 @@ final class DefaultSecurityTest {
     private final int port = FreePorts.next();
     private final String address = "127.0.0.1:" + port;
 
+    /** Starts a node as an application does, without the check of {@code serve}. */
+    static final class Embedded {
+        private Embedded() {}
+
+        public static void main(String[] args) {
+            Coordination.start(Path.of("n1.conf")).close();
+        }
+    }
+
     private Child.Command as(String user, String... words) {
+        return as(user, Main.class).add(words);
+    }
+
+    private Child.Command as(String user, Class<?> program) {
         String home = user.equals(NO_HOME) ? NO_HOME : directory.resolve(user).toString();
-        Child.Command command = Child.java(Main.class, "-Duser.home=" + home)
-                .add(words)
-                .in(directory)
-                .within(PATIENCE);
+        Child.Command command =
+                Child.java(program, "-Duser.home=" + home).in(directory).within(PATIENCE);
         command.builder().environment().keySet().removeAll(List.of("QUORATE_SECRET", "QUORATE_TLS"));
         return command;
     }
@@ -92,6 +104,7 @@ final class DefaultSecurityTest {
             assertThat(refusal.output()).contains("n1 has no secret and no certificate", "quorate secret DIR");
             assertThat(refusal.exitCode()).isEqualTo(2);
         }
+        assertThat(as("anna", Embedded.class).run().output()).contains("n1 has no secret and no certificate");
         assertThat(directory.resolve("anna")).doesNotExist();
     }
 

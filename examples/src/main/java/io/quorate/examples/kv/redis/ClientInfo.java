@@ -66,6 +66,11 @@ final class ClientInfo {
                 return new Call.Local(Reply.error("Syntax error in HELLO option '" + request.text(i) + "'"));
             }
         }
+        return hello(request, Integer.parseInt(version), auth, newName);
+    }
+
+    /** Takes the positions of the word {@code AUTH} and of the new name; 0 for an option that is missing. */
+    private Call hello(Request request, int version, int auth, int newName) {
         if (auth > 0 && login.check(request.text(auth + 1), request.bytes(auth + 2)) instanceof Reply.Failure wrong) {
             return new Call.Local(wrong);
         } else if (!login.isDone()) {
@@ -73,7 +78,7 @@ final class ClientInfo {
         } else if (newName > 0) {
             named(request.bytes(newName));
         }
-        protocol = Integer.parseInt(version);
+        protocol = version;
         return new Call.Pairs(List.of(
                 Reply.of("server"), Reply.of("redis"),
                 Reply.of("version"), Reply.of(Info.REDIS_VERSION),

@@ -106,7 +106,13 @@ final class CommandTable {
             return new Call.Local(transaction.refuse(unknown(request)));
         } else if (!entry.takes(request.size())) {
             return new Call.Local(transaction.refuse(wrongArity(name)));
-        } else if (!transaction.isOpen() || entry.inMulti() == IMMEDIATE) {
+        }
+        return call(entry, request, client);
+    }
+
+    private static Call call(Entry entry, Request request, ClientInfo client) {
+        Transaction transaction = client.transaction();
+        if (!transaction.isOpen() || entry.inMulti() == IMMEDIATE) {
             return entry.parser().apply(request, client);
         } else if (entry.inMulti() == REFUSED) {
             return new Call.Local(transaction.refuse(Reply.error(request.upper(0) + " inside MULTI is not allowed")));
