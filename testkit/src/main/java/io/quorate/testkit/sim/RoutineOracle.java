@@ -178,12 +178,23 @@ final class RoutineOracle {
             lastDecisionMillis = now;
         }
         writes.removeIf(write -> write.operation.outcome().isPresent()
+                || awaitsExport(write.process, members)
                 || members.stream().noneMatch(member -> member.life().equals(Optional.of(write.process))));
         if (now - lastDecisionMillis >= LONGEST_PAUSE_MILLIS) {
             fail("a routine step pauses all writes since " + lastDecisionMillis + " ms");
         } else if (!writes.isEmpty() && now - writes.get(0).operation.begin() / 1_000 >= LONGEST_PAUSE_MILLIS) {
             fail("a routine step pauses a write: " + writes.get(0).operation);
         }
+    }
+
+    /** A burst can outrun a short log right after a download. The nodes then pause for seconds before they export a database again. */
+    private boolean awaitsExport(SimNode.Life process, List<SimNode> members) {
+        long last = process.replica.status().last();
+        return life.setup().hasShortLogs()
+                && life.plan.has(Ingredient.STORED_STATE)
+                && members.stream()
+                        .flatMap(member -> member.replicaStatus().stream())
+                        .anyMatch(status -> status.role() == Role.LEADER && status.base() > last);
     }
 
     private void fail(String finding) {
