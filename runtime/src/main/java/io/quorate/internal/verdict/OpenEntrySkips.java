@@ -119,6 +119,11 @@ final class OpenEntrySkips {
         boolean hasLeader =
                 replica.epoch().get().requests().leadership().leader().isPresent();
         ticksWithLeader = hasLeader && !trials.isBehindVerdicts() ? ticksWithLeader + 1 : 0;
+        announce();
+    }
+
+    /** Call this as soon as a verdict counts, because the log forgets a failure once a snapshot or a commit covers it. */
+    void answerOrders() {
         while (!orders.isEmpty() && !trials.isOpen(orders.firstKey())) {
             Map.Entry<Long, CompletableFuture<Long>> order = orders.pollFirstEntry();
             if (log.hasFailed(order.getKey())) {
@@ -129,7 +134,6 @@ final class OpenEntrySkips {
                                 + " was not skipped: it no longer waits for a verdict"));
             }
         }
-        announce();
     }
 
     /** Tells the others of the first order. A restarted replica must do so even before it knows that the marker is decided. */

@@ -3,6 +3,7 @@ package io.quorate.system.sim.failing;
 import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.Quorate;
 import io.quorate.api.Client;
@@ -16,6 +17,8 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus.Health.State;
 import io.quorate.api.StateMachine;
+import io.quorate.internal.catchup.TransferSettings;
+import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.system.sim.failing.Shop.Put;
 import io.quorate.system.sim.failing.Shop.Release;
 import io.quorate.testkit.sim.SimClient;
@@ -23,7 +26,9 @@ import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -282,6 +287,31 @@ class LeaderVerdictTest {
                 .hasMessageContaining("does not wait")
                 .hasMessageContaining("nor on any other")
                 .hasMessageNotContaining("names the entry");
+    }
+
+    /** The applier returns just before or just after the order. A commit can then cover the verdict within the same tick. */
+    @Test
+    void theOperatorLearnsWhetherTheEntryWasSkipped() {
+        SnapshotPolicy always = new SnapshotPolicy(1, 1 << 20, 1, 0, 0, 10, 1 << 20);
+        SimSetup setup = SimSetup.of(Quorate.with().protocol(protocol), 1).withNodes(1);
+        cluster = new ShopCluster(setup.withSnapshots(always, TransferSettings.DEFAULT), machine(Release.BUGGY));
+        sim = cluster.sim;
+        String node = cluster.leader();
+        put(node, "first");
+        Set<Boolean> answers = new HashSet<>();
+        for (int millis = 0; millis < 30; millis++) {
+            hang(node, 1_500_000 + 1_000 * millis);
+            var slow = propose(node, "slow" + millis);
+            sim.runFor(1_500);
+            long index = sim.decided();
+            boolean isSkipped = catchThrowable(() -> cluster.admin(node).skip(index)) == null;
+            assertThat(cluster.done(slow).isCompletedExceptionally())
+                    .as("the failure of a command that ends %d ms after the order", millis)
+                    .isEqualTo(isSkipped);
+            answers.add(isSkipped);
+            sim.runFor(2_001);
+        }
+        assertThat(answers).containsExactlyInAnyOrder(true, false);
     }
 
     @Test
