@@ -94,6 +94,11 @@ public final class StatusPublisher {
         return isStalled && last.isAlive() ? aside(last, STALLED) : last;
     }
 
+    /** Returns the health for the loop, which asks in every turn. Unlike {@link #status}, it allocates nothing. */
+    public synchronized Health health() {
+        return status.health();
+    }
+
     private synchronized ReplicaStatus published() {
         applied = Math.max(applied, Math.min(appliedEarly, decided));
         if (status.last() != last || status.decided() != decided || status.applied() != applied) {
