@@ -18,6 +18,9 @@ public final class ReadyBuilder {
     private final List<ReadPermit> reads = new ArrayList<>();
     private final TreeSet<NodeId> behind = new TreeSet<>();
 
+    /** The last result without output. Most turns have none, so they share it. */
+    private Ready empty = new Ready(0, WriteBatch.NONE, List.of(), List.of(), List.of(), List.of());
+
     /** Creates a builder without output. */
     public ReadyBuilder() {}
 
@@ -78,6 +81,9 @@ public final class ReadyBuilder {
      */
     public Ready take(ReplicaLog log) {
         WriteBatch writes = log.take();
+        if (writes.isEmpty() && now.isEmpty() && whenDurable.isEmpty() && reads.isEmpty() && behind.isEmpty()) {
+            return empty(log.newestBatch());
+        }
         List<Behind> peers =
                 behind.isEmpty() ? List.of() : behind.stream().map(Behind::new).toList();
         Ready ready = new Ready(log.newestBatch(), writes, now, whenDurable, reads, peers);
@@ -86,5 +92,12 @@ public final class ReadyBuilder {
         reads.clear();
         behind.clear();
         return ready;
+    }
+
+    private Ready empty(long batch) {
+        if (empty.batch() != batch) {
+            empty = new Ready(batch, WriteBatch.NONE, List.of(), List.of(), List.of(), List.of());
+        }
+        return empty;
     }
 }
