@@ -151,6 +151,15 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
+     * Tells if this node also accepts plaintext, although it has a secret or a certificate. Any thread may call it.
+     *
+     * @return true during the switch of a running cluster
+     */
+    default boolean isTlsOptional() {
+        return false;
+    }
+
+    /**
      * Returns a dialer that reaches nodes with this transport and these settings. The commands for operators call it on
      * a transport that they never start. Opens no connection.
      *

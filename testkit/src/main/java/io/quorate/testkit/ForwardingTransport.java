@@ -82,6 +82,11 @@ public abstract class ForwardingTransport implements Transport {
     }
 
     @Override
+    public boolean isTlsOptional() {
+        return transport.isTlsOptional();
+    }
+
+    @Override
     public Optional<Dialer> dialer() {
         return transport.dialer();
     }

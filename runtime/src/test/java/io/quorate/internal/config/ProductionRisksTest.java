@@ -116,6 +116,14 @@ class ProductionRisksTest {
     }
 
     @Test
+    void aMalformedSecretInTheDirectoryIsAnError() throws IOException {
+        Files.writeString(home.resolve("secret"), Secret.generate().substring(1));
+        assertThatThrownBy(() -> risks("transport-tcp.tls.directory = \"" + home + "\"", 2, "a:1", "b:1", "c:1"))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("is not a secret");
+    }
+
+    @Test
     void aCheckOnLoopbackCreatesNoSecretButReadsAnExistingOne() throws IOException {
         assertThat(risks(NO_DIRECTORY, 1, "127.0.0.1:1")).noneMatch(risk -> risk.contains("tls"));
         assertThat(home).isEmptyDirectory();

@@ -31,8 +31,8 @@ final class TlsFailures {
         if (last instanceof EOFException) {
             return CLOSED;
         } else if (isUntrusted(last)) {
-            return "there is no certificate of an authority in " + authorities
-                    + "; all nodes, administrators and clients of a cluster need certificates of one authority";
+            return "the certificate is not from a CA in " + authorities
+                    + "; issue all certificates of a cluster from its current CA or secret";
         }
         return isAlert(last)
                 ? "the other end refuses the certificate of this end, and its log gives the reason ("

@@ -29,7 +29,7 @@ record TlsFile(String name, String content) {
         } catch (NoSuchFileException e) {
             throw new IOException(file + " is missing", e);
         } catch (AccessDeniedException e) {
-            throw new IOException("cannot read " + file + ": this user has no permission", e);
+            throw new IOException("cannot read " + file + ": this user has no permission; let it read the file", e);
         } catch (IOException e) {
             throw new IOException("cannot read " + file + ": " + e.getMessage(), e);
         }

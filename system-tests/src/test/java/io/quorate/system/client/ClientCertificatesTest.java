@@ -141,7 +141,7 @@ class ClientCertificatesTest {
     void anotherAuthorityIsRefusedByBothEnds() throws IOException {
         Path place =
                 issue("foreign", CertificateAuthority.create(BEGIN), new CertifiedName("bank", Role.CLIENT, "worker"));
-        assertRefused(clients().tls(place), Subject.REFUSED, "certificates of one authority");
+        assertRefused(clients().tls(place), Subject.REFUSED, "from its current CA or secret");
 
         PemFiles own = PemFiles.read(place);
         String both = own.authorities() + PemFiles.read(directory.resolve("n1")).authorities();

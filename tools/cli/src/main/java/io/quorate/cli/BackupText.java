@@ -18,7 +18,8 @@ final class BackupText {
     /** Returns the content of a backup in one line. */
     static String of(BackupFile backup) {
         return "cluster " + ForeignText.line(backup.cluster()) + " up to index "
-                + backup.snapshot().mark().index() + ", taken by " + backup.node() + " at " + time(backup) + ", "
+                + backup.snapshot().mark().index() + ", taken by " + backup.node() + " at " + time(backup)
+                + ", with a snapshot of "
                 + backup.snapshot().length() + " bytes";
     }
 

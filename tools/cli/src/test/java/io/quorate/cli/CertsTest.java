@@ -145,7 +145,7 @@ final class CertsTest {
     @Test
     void theCommandLineIsChecked() {
         assertThat(certs(2, "n1")).contains("--cluster is missing");
-        assertThat(certs(2, "--cluster", "orders")).contains("name at least one node");
+        assertThat(certs(2, "--cluster", "orders")).contains("name at least one node, administrator or client");
         assertThat(certs(2, "N1", "--cluster", "orders")).contains("not a node name");
         assertThat(certs(2, "authority", "--cluster", "orders")).contains("reserved");
         assertThat(certs(2, "n1", "--admin", "n1", "--cluster", "orders")).contains("choose another name");
@@ -301,7 +301,11 @@ final class CertsTest {
                         assertThat(plainStatus(0, nodes, "n2")).doesNotContain("without TLS");
                     }
                 }
-                assertThat(admin(0, nodes, "n1", "anna", "status")).doesNotContain("without TLS");
+                String status = admin(0, nodes, "n1", "anna", "status");
+                assertThat(status).doesNotContain("without TLS");
+                assertThat(status.contains("note: n1 still accepts plaintext"))
+                        .as(status)
+                        .isEqualTo(plain.equals("accepted"));
                 plainStatus(plain.equals("accepted") ? 0 : 1, nodes, "n1");
                 admin(0, nodes, "n1", "anna", "status");
             }

@@ -128,7 +128,7 @@ final class SlowHandshakeTest {
     @Test
     void aCertificateOfAnotherAuthorityIsRefusedWithoutWaiting() {
         startNode(true);
-        assertRefused(certify("others"), "no certificate of an authority");
+        assertRefused(certify("others"), "is not from a CA");
     }
 
     @Test

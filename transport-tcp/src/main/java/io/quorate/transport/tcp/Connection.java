@@ -139,7 +139,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     /** Closes the connection if the authority of its certificate was removed. */
     final void closeIfUntrusted() {
         if (chain != null && !transport.tls().orElseThrow().credentials().accepts(chain)) {
-            giveUp("authority", "ca.pem does not contain the authority of its certificate any more");
+            giveUp("authority", "this node no longer trusts the CA or the secret of its certificate");
         }
     }
 

@@ -270,6 +270,11 @@ public final class TcpTransport implements Transport {
     }
 
     @Override
+    public boolean isTlsOptional() {
+        return tls().isPresent() && settings.acceptsPlain();
+    }
+
+    @Override
     public List<NodeId> peersWithoutTls() {
         return tls().isEmpty()
                 ? List.of()

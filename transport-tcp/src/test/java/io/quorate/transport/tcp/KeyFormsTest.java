@@ -187,7 +187,7 @@ final class KeyFormsTest extends TcpCase {
         "ca.crt tls.crt=ec.crt+n2.key, the key in tls.crt is not the key of its first certificate",
         "ca.crt tls.crt=ec.crt, tls.key is missing",
         "tls.crt=ec.crt+ca.crt tls.key=ec.key, there is no ca.crt",
-        "ca.crt=n2.crt plain.p12, no certificate of an authority in ca.crt",
+        "ca.crt=n2.crt plain.p12, is not from a CA in ca.crt",
         "without-ca.p12 password, does not contain the certificate of its CA",
         "two-keys.p12 password, contains 2 private keys",
         "n1.p12=openssl-truststore.p12 password, contains 0 private keys",

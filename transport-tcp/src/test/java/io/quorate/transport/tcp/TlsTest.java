@@ -128,7 +128,7 @@ final class TlsTest extends TcpCase {
                         .certified(others.administrator("anna"))
                         .dial(node.hello().address(), PATIENCE))
                 .isInstanceOf(RefusedException.class)
-                .hasMessageContaining("no certificate of an authority in ca.pem");
+                .hasMessageContaining("is not from a CA in ca.pem");
         TransportNode stranger = node(
                 N2,
                 FreePorts.address(),

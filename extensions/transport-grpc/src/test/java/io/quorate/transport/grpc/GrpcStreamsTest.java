@@ -160,7 +160,7 @@ final class GrpcStreamsTest {
         assertThatThrownBy(() -> names(new GrpcDialer(CredentialSource.none()), address))
                 .hasMessageContaining("TLS");
         authority = newAuthority();
-        assertRefused(dialer(Role.ADMIN, "anna"), "no certificate of an authority");
+        assertRefused(dialer(Role.ADMIN, "anna"), "is not from a CA");
     }
 
     @ParameterizedTest
