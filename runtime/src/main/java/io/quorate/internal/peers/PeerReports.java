@@ -80,7 +80,13 @@ public final class PeerReports implements Component {
      * @param standing its progress
      */
     public void heard(Hello from, Standing standing) {
-        heard.put(DirectoryId.of(from), new Heard(from, standing, now));
+        DirectoryId sender = DirectoryId.of(from);
+        Heard before = heard.put(sender, new Heard(from, standing, now));
+        if (before != null && now - before.at > SILENT_TICKS) {
+            // After an outage, the member first says that it does not hear this node. That repeats no earlier report.
+            reports.remove(sender);
+            deaf.remove(sender);
+        }
     }
 
     /**

@@ -14,6 +14,8 @@ import io.quorate.internal.wire.RuntimeMessage.StateReport;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerReportsTest {
     private static final Member N4 = Nodes.member("n4");
@@ -88,6 +90,20 @@ class PeerReportsTest {
         assertThat(peerReports.isUnheardBy(N4)).isFalse();
         reports(Optional.of(N4.id()), false);
         assertThat(peerReports.isUnheardBy(N4)).isFalse();
+    }
+
+    /** The member rightly has not heard this node during the outage, but has had no chance to get an answer. */
+    @ParameterizedTest
+    @CsvSource({"1, 50, true", "1, 201, false", "2, 50, true", "2, 201, false"})
+    void reportsFromBeforeAnOutageDoNotCount(int earlierReports, int ticks, boolean isUnheard) {
+        hears(N4, DownloadProgress.NOTHING);
+        for (int i = 0; i < earlierReports; i++) {
+            reports(Optional.of(N4.id()), false);
+        }
+        pass(ticks);
+        hears(N4, DownloadProgress.NOTHING);
+        reports(Optional.of(N4.id()), false);
+        assertThat(peerReports.isUnheardBy(N4)).isEqualTo(isUnheard);
     }
 
     @Test
