@@ -54,6 +54,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
@@ -64,6 +65,7 @@ import org.slf4j.LoggerFactory;
  * and the sender of a command must still see them.
  */
 @Tag("slow")
+@Isolated("reads the log output of the whole process, which other tests redirect")
 final class PrivateValuesTest {
     private static final String PLANTED = "planted";
 
