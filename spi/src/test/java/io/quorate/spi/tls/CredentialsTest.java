@@ -71,7 +71,7 @@ final class CredentialsTest {
         PemFiles good = issue(N1);
         PemFiles other = CertificateAuthority.create(now).issue(N1, now, later);
         assertRefused(new PemFiles(good.authorities(), good.certificate(), other.key()), "not the key of cert.pem");
-        assertRefused(new PemFiles(other.authorities(), good.certificate(), good.key()), "authority in ca.pem");
+        assertRefused(new PemFiles(other.authorities(), good.certificate(), good.key()), "not from a CA in ca.pem");
         assertRefused(authority.issue(N1, now.minusSeconds(60), now.minusSeconds(30)), "has expired");
         assertRefused(authority.issue(N1, later, later), "not valid yet");
         assertRefused(new PemFiles("", good.certificate(), good.key()), "ca.pem contains no certificate");
