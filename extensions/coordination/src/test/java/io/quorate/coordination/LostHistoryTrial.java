@@ -89,6 +89,7 @@ final class LostHistoryTrial {
     }
 
     void run() {
+        disasters.declareLogsInMemory(); // Otherwise the workers would refuse the cluster after a wipe.
         for (int i = 0; i < WORKERS; i++) {
             SimClient<Chain> process = new SimClient<>(cluster, machine, cluster.names());
             RemoteWorker worker = new RemoteWorker(cluster, process, i, random.between(995, 1_005));

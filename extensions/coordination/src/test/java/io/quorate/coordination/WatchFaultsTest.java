@@ -51,6 +51,7 @@ class WatchFaultsTest {
     @ParameterizedTest
     @ValueSource(longs = {0, 30_000})
     void theLoopsReachANewValueThatHasTheOldVersion(long pauseMillis) {
+        new SimDisasters(cluster).declareLogsInMemory();
         WatchLoops loops = new WatchLoops(worker, () -> pauseMillis, violations);
         var old = publish("old");
         assertThat(loops.haveReached(old)).isTrue();
@@ -112,6 +113,7 @@ class WatchFaultsTest {
 
     @Test
     void aPrefixWatchBehindAWrapperStartsOverIfEntriesAreMissing() {
+        new SimDisasters(cluster).declareLogsInMemory();
         IntStream.range(0, 6).forEach(round -> publish("old"));
         VersionedMap<String> map = throughWrapper(new ArrayList<>());
         var old = await(map.watchPrefix("", Map.of()));

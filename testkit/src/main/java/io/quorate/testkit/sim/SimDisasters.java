@@ -125,6 +125,16 @@ public final class SimDisasters {
     }
 
     /**
+     * Restarts all nodes with the settings of {@code storage = memory}, so that their clients follow a later {@link #wipe}. The
+     * simulated disks still survive a crash.
+     */
+    public void declareLogsInMemory() {
+        cluster.world.forgetsLogs = true;
+        cluster.names().forEach(cluster::crash);
+        cluster.names().forEach(cluster::restart);
+    }
+
+    /**
      * Kills all nodes, and starts them with empty directories.
      *
      * @param name the name of the new cluster; it may be the present one

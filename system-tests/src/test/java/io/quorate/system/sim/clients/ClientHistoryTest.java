@@ -44,9 +44,17 @@ class ClientHistoryTest {
     private Client<Journal> client;
 
     private void start(Protocols protocol, String... seeds) {
+        start(protocol, false, seeds);
+    }
+
+    private void start(Protocols protocol, boolean isInMemory, String... seeds) {
         service = new SimulatedService(SimSetup.of(protocol.factory(), 1));
         cluster = service.cluster;
         disasters = new SimDisasters(cluster);
+        if (isInMemory) {
+            disasters.declareLogsInMemory();
+            service.until(() -> cluster.names().stream().allMatch(service::serves));
+        }
         process = service.process(seeds);
         client = process.client();
         service.write(client, "a");
@@ -78,7 +86,7 @@ class ClientHistoryTest {
         "PUT_BACK, OMNIPAXOS, true", "PUT_BACK, RAFT, false"
     })
     void eachLossEndsSessionsAndSubscriptionsAndTheClientGoesOn(Loss loss, Protocols protocol, boolean isLate) {
-        start(protocol);
+        start(protocol, loss == Loss.WIPE);
         Session<Journal> session = service.await(client.session());
         Events events = new Events();
         client.subscribe(0, events);
@@ -229,7 +237,7 @@ class ClientHistoryTest {
     @ParameterizedTest
     @EnumSource(names = {"RESTORE", "WIPE"})
     void aClientFollowsOnlyAtAnAddressThatItWasGiven(Loss loss) {
-        start(Protocols.RAFT, "n1");
+        start(Protocols.RAFT, loss == Loss.WIPE, "n1");
         Runnable event = prepare(loss);
         process.cutOff(8_000);
         event.run();
@@ -254,6 +262,43 @@ class ClientHistoryTest {
         assertThat(service.await(client.propose(new Write("x")))).isInstanceOf(Outcome.Dropped.class);
         assertThat(client.health().detail()).contains("belongs to cluster other, not to sim", "create a new client");
         assertThat(service.write(service.process().client(), "c")).isEqualTo("c");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aClientWritesNothingToAnUnrelatedClusterWithItsNameAndResumesWhenItsOwnReturns(Protocols protocol) {
+        start(protocol);
+        cluster.names().forEach(cluster::crash);
+        Runnable ownReturns = disasters.images();
+
+        disasters.wipe("sim");
+
+        service.until(() -> service.serves("n1"));
+        cluster.runFor(10_000);
+        assertThat(service.await(client.propose(new Write("x")))).isInstanceOf(Outcome.Dropped.class);
+        assertThat(client.isAlive()).isFalse();
+        assertThat(client.health().detail()).contains("not to the one that the client has used", "create a new client");
+        assertThat(service.write(service.replica("n1"), "u")).isEqualTo("u");
+
+        ownReturns.run();
+        service.until(client::isAlive);
+        assertThat(service.write(client, "b")).isEqualTo("ab");
+    }
+
+    @Test
+    void aClientFollowsASecondRestoreUnderTheSameName() {
+        start(Protocols.RAFT);
+        disasters.backUp("n1", directory.resolve("older"));
+        service.write(client, "b");
+        prepare(Loss.RESTORE).run();
+        service.until(() -> service.serves("n1"));
+        cluster.runFor(5_000);
+        assertThat(service.write(client, "c")).isEqualTo("abc");
+
+        disasters.restore(directory.resolve("older"), "copy");
+        cluster.runFor(10_000);
+
+        assertThat(service.write(client, "d")).isEqualTo("ad");
     }
 
     @Test
@@ -294,7 +339,7 @@ class ClientHistoryTest {
     /** The first answer fixes the cluster, also without a quorum. Later, the address of a member means another cluster. */
     @Test
     void aClientThatHasNeverBeenServedEntersNoOtherClusterOfTheSameName() {
-        start(Protocols.RAFT);
+        start(Protocols.RAFT, true);
         cluster.crash("n2");
         cluster.crash("n3");
         service.until(() -> !service.serves("n1"));
