@@ -183,13 +183,19 @@ public interface Replica<S> extends Client<S> {
 
     /**
      * Reads raw decided entries, including Quorate's own. A command that was proposed twice may appear twice, but it is
-     * applied once. Use {@link #subscribe subscribe} to follow the applied commands.
+     * applied once.
+     *
+     * <p>The replica returns the entries that it has without asking another node. Before it returns an empty list, it waits
+     * like a {@linkplain Consistency#LINEARIZABLE linearizable} read, so that it misses no acknowledged write. To follow the
+     * applied commands, use {@link #subscribe subscribe} instead of polling the end of the log.
      *
      * @param from the index of the first entry, at least 1
      * @param maxBytes the total payload limit, above 0; the first entry is returned even if it is larger. One call returns
      *     at most {@code limits.tail-bytes}
      * @return consecutive entries starting at {@code from}; empty if none is decided yet. The future fails with an
-     *     {@link java.io.IOException} if a snapshot has replaced that entry, or if the entries cannot be read
+     *     {@link java.io.IOException} if a snapshot has replaced that entry, or if the entries cannot be read. It fails with an
+     *     {@link IllegalStateException} if the replica lacks the entry and cannot serve a linearizable read, for example without a
+     *     quorum
      */
     CompletableFuture<List<DecidedEntry>> decided(long from, int maxBytes);
 

@@ -126,8 +126,8 @@ public abstract class SubscriptionScenarios extends ClusterScenarios {
         Copy copy = new Copy();
         copy.fails = false;
         Subscription subscription = replica(node).subscribe(0, copy);
-        CompletionStage<?> nextTaskOfTheLoop = replica(node).decided(Long.MAX_VALUE, 1);
-        nextTaskOfTheLoop.thenRun(subscription::close);
+        CompletionStage<?> nextTaskOfTheLoop = replica(node).decided(1, 1);
+        nextTaskOfTheLoop.whenComplete((entries, replacedBySnapshot) -> subscription.close());
         cluster.runFor(3_000);
         assertThat(copy.behind).isZero();
     }
