@@ -82,6 +82,11 @@ final class AdminNodes implements AutoCloseable {
         addresses.replaceAll((node, own) -> ports.get(node) + "/" + group);
     }
 
+    /** Takes over the addresses of a stopped cluster. Call this before the nodes start. */
+    void useAddressesOf(AdminNodes stopped) {
+        addresses.putAll(stopped.addresses);
+    }
+
     /** Proposes a write once. */
     CompletionStage<Outcome<Long>> propose(String through) {
         return running.get(through).propose(new Add(1));
@@ -133,7 +138,7 @@ final class AdminNodes implements AutoCloseable {
         start(node, write(node, own, more));
     }
 
-    private void start(String node, Path file) {
+    void start(String node, Path file) {
         QuorateBuilder builder = isPlain
                 ? Quorate.builder()
                         .replace(

@@ -19,8 +19,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -263,6 +265,111 @@ class DisasterTest {
             ends(ExitCode.OK, "admin", "--connect", nodes.address("n3"), "reconfigure", "--add", "n1,n2");
             nodes.write("n1");
             assertThat(nodes.sum("n2")).isGreaterThan(sum + 1);
+        }
+    }
+
+    @Test
+    void recoverRefusesCopiesWhileTheClusterServesEvenWithForce() throws IOException {
+        try (AdminNodes nodes = cluster("orders", "raft")) {
+            NODES.forEach(nodes::start);
+            List<Object> everyCopy = new ArrayList<>(List.of("recover", "--yes"));
+            for (String node : NODES) {
+                nodes.write(node);
+                nodes.stop(node);
+                everyCopy.addAll(List.of("-c", copyOf(nodes, node)));
+                nodes.start(node);
+                nodes.write(node);
+            }
+            Path copy = directory.resolve("n3.conf");
+
+            assertThat(ends(ExitCode.FAILED, everyCopy.toArray()).err()).contains("and serves");
+            assertThat(ends(ExitCode.FAILED, "recover", "-c", copy, "--yes").err())
+                    .contains("and serves", "restore --copy")
+                    .doesNotContain("--force");
+            assertThat(ends(ExitCode.FAILED, "recover", "-c", copy, "--yes", "--force")
+                            .err())
+                    .contains("and serves");
+
+            nodes.stop("n2");
+            nodes.stop("n3");
+            Awaitility.await("n1 lacks a quorum")
+                    .atMost(AdminNodes.PATIENCE)
+                    .until(() -> nodes.status("n1").health().state() == Health.State.NO_QUORUM);
+            assertThat(ends(ExitCode.OK, "recover", "-c", copy, "--yes", "--force")
+                            .out())
+                    .contains("n3 is the only member of cluster orders now");
+        }
+    }
+
+    /** Copies the directory of a stopped node, and returns a configuration file for the copy. */
+    private Path copyOf(AdminNodes nodes, String node) throws IOException {
+        Path original = directory.resolve("orders").resolve(node);
+        Path copy = directory.resolve(node);
+        try (Stream<Path> files = Files.walk(original)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(original.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+        String settings = Files.readString(nodes.file(node)).replace(original.toString(), copy.toString());
+        return Files.writeString(directory.resolve(node + ".conf"), settings);
+    }
+
+    @Test
+    void anotherClusterAtAMembersAddressDoesNotPreventAForcedRecovery() throws IOException {
+        try (AdminNodes nodes = cluster("orders", "raft");
+                AdminNodes other = cluster("other", "raft")) {
+            NODES.forEach(nodes::start);
+            nodes.write("n3");
+            NODES.forEach(nodes::stop);
+            other.useAddressesOf(nodes);
+            NODES.forEach(other::start);
+            NODES.forEach(other::write);
+
+            ends(ExitCode.OK, "recover", "-c", nodes.file("n3"), "--yes", "--force");
+        }
+    }
+
+    /** The copy is recovered while production is stopped, so the command cannot notice the mistake. */
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void theAdviceOfAHaltedMajorityUndoesAMistakenRecovery(String protocol) throws IOException {
+        try (AdminNodes nodes = cluster("orders", protocol)) {
+            NODES.forEach(nodes::start);
+            nodes.write("n3");
+            nodes.stop("n3");
+            Path copy = copyOf(nodes, "n3");
+            nodes.write("n1");
+            long sum = nodes.sum("n1");
+            nodes.stop("n1");
+            nodes.stop("n2");
+            ends(ExitCode.OK, "recover", "-c", copy, "--yes");
+            nodes.start("n3", copy);
+            assertThat(nodes.sum("n3")).isLessThan(sum);
+            for (String node : List.of("n1", "n2")) {
+                nodes.start(node);
+            }
+            for (String node : List.of("n1", "n2")) {
+                Awaitility.await(node + " halts")
+                        .atMost(AdminNodes.PATIENCE)
+                        .until(() -> nodes.status(node).health().state() == Health.State.HALTED);
+                assertThat(nodes.status(node).health().detail())
+                        .containsSubsequence("keep this directory", "mistake", "quorate recover", "empty");
+            }
+
+            NODES.forEach(nodes::stop);
+            String[] old = NODES.stream().map(node -> "-c" + nodes.file(node)).toArray(String[]::new);
+            String chosen = ends(ExitCode.OK, "recover", old[0], old[1], old[2], "--yes", "--json")
+                    .result()
+                    .getString("node");
+
+            nodes.start(chosen);
+            assertThat(nodes.sum(chosen)).isEqualTo(sum);
+            NODES.stream().filter(node -> !node.equals(chosen)).forEach(nodes::startEmpty);
+            Awaitility.await("both wait")
+                    .atMost(AdminNodes.PATIENCE)
+                    .until(() -> nodes.status(chosen).waiting().size() == 2);
+            ends(ExitCode.OK, "admin", "--connect", nodes.address(chosen), "reconfigure", "--voters", "n1,n2,n3");
+            NODES.forEach(node -> assertThat(nodes.sum(node)).isEqualTo(sum));
         }
     }
 

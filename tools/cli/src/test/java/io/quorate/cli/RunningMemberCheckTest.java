@@ -36,6 +36,20 @@ final class RunningMemberCheckTest {
                 "n2:7400");
     }
 
+    private static Optional<String> servingMember(Optional<Dialer> dialer, String address) {
+        Member other = new Member(NodeId.of("n2"), new UUID(1, 1), address);
+        return new RunningMemberCheck(dialer, PATIENCE).servingMember("orders", List.of(other));
+    }
+
+    @Test
+    void theFlagPassesAMemberThatCannotBeAsked() {
+        Dialer refusing = (address, patience) -> {
+            throw new Dialer.RefusedException("no certificate");
+        };
+        assertThat(servingMember(Optional.of(refusing), "n2:7400")).isEmpty();
+        assertThat(servingMember(Optional.empty(), "n2:7400")).isEmpty();
+    }
+
     @Test
     void aMemberIsAbsentIfNoConnectionIsMade() {
         assertThat(List.of(
@@ -66,6 +80,7 @@ final class RunningMemberCheckTest {
             Optional<Dialer> tcp = ServiceLoader.load(Dialer.class).findFirst();
             assertThat(obstacle(tcp, "127.0.0.1:" + paused.getLocalPort()).orElseThrow())
                     .contains("cannot tell if n2 runs", "--force");
+            assertThat(servingMember(tcp, "127.0.0.1:" + paused.getLocalPort())).isEmpty();
         }
     }
 
