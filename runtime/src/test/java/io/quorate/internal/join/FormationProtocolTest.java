@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -193,8 +194,36 @@ class FormationProtocolTest {
     }
 
     @Test
-    void aSingleNodeFormsAtOnce() {
-        assertThat(forming("n1", plan("raft", "n1")).formed()).isPresent();
+    void aSoleFirstMemberListensForThreeSeconds() {
+        FormationProtocol n1 = forming("n1", plan("raft", "n1"));
+        IntStream.range(1, Ticks.ofMillis(3_000)).forEach(any -> n1.tick());
+        assertThat(n1.formed()).isEmpty();
+
+        n1.tick();
+
+        assertThat(n1.formed()).isPresent();
+    }
+
+    @Test
+    void aSoleFirstMemberFormsAtOnceIfNoEarlierClusterCanExist() {
+        InitialCluster file = plan("raft", "n1");
+        InitialCluster simulated = new InitialCluster("orders", "raft", file.members(), file.quorums(), false);
+
+        assertThat(forming("n1", simulated).formed()).isPresent();
+    }
+
+    @Test
+    void aNodeThatHasSpokenUpMustSayThatItIsNewBeforeAClusterForms() {
+        FormationProtocol n1 = forming("n1", plan("raft", "n1"));
+        n1.heard(hello("n2"));
+        IntStream.range(0, 2 * FormationProtocol.SEARCHING_TICKS).forEach(any -> n1.tick());
+        assertThat(n1.formed()).isEmpty();
+        assertThat(n1.waitsFor()).contains("forms no cluster until [n2] say if they belong to one");
+
+        blank(n1, "n2", plan("raft", "n1"));
+        n1.tick();
+
+        assertThat(n1.formed()).isPresent();
     }
 
     @Test

@@ -53,7 +53,11 @@ final class LifeProxies {
         SimNeighbour stray = new SimNeighbour(life.cluster.world, "a stray backend of cluster " + name);
         NodeId place = SimBalancer.STRAY;
         InitialCluster file = new InitialCluster(
-                name, life.latest().protocol(), new TreeMap<>(Map.of(place, place + ":7400")), Quorums.majority(1));
+                name,
+                life.latest().protocol(),
+                new TreeMap<>(Map.of(place, place + ":7400")),
+                Quorums.majority(1),
+                false);
         stray.add(life.members().get(0), new SimNode.Blueprint(place, file, place, new MemoryStorage()));
         stray.start();
         balancer.stray = Optional.of(stray);
