@@ -91,7 +91,8 @@ final class FakeChangeContext {
                 this::probe,
                 Set.of(NodeId.of("listed")),
                 false,
-                new FakeFitness());
+                new FakeFitness(),
+                (one, other) -> true);
     }
 
     /** The members that are not usable. All others are, and have the log. */
