@@ -279,8 +279,8 @@ public interface Replica<S> extends Client<S> {
     void onChange(StatusListener listener);
 
     /**
-     * Stops this replica's threads, closes its storage and transport, and completes all pending futures. A leader first
-     * hands over leadership, within half a second. The state machine stops after its current command. Idempotent.
+     * Stops this replica's threads, closes its storage and transport, and completes all pending futures. With the autopilot, a voter
+     * first gives its vote to a standby, if there is one. A leader hands over leadership, within half a second. The state machine stops after its current command. Idempotent.
      *
      * <p>Returns within 10 seconds, or within one second on an interrupted thread. If a disk or the state machine has not
      * returned by then, the storage is closed in the background once it does. The same applies if the state machine or a

@@ -97,6 +97,14 @@ final class MemberWatch {
         return configuration.learners().stream().anyMatch(usability::isUsable);
     }
 
+    /** True if another member runs, is not closing, and may vote once it has caught up. */
+    boolean isCandidate(Member member) {
+        return !isMe(member)
+                && usability.of(member).isConnected()
+                && !usability.isDegraded(member)
+                && profiles.of(member).filter(profile -> profile.priority() > 0).isPresent();
+    }
+
     MemberRecord of(Member member) {
         return records.getOrDefault(DirectoryId.of(member), new MemberRecord());
     }

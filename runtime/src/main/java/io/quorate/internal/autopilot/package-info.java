@@ -8,6 +8,7 @@
  * <tr><td>{@code Rules}<td>the pure function from a situation to the next steps. Begin here
  * <tr><td>{@code Autopilot}<td>takes the first step on the leader, and pauses one that was refused
  * <tr><td>{@code Readiness}<td>keeps a new node from being ready before the cluster can lose another voter
+ * <tr><td>{@code VoteHandover}<td>gives the vote of a closing node to a standby
  * <tr><td>{@code Outlook}<td>tells operators what happens next
  * </table>
  *

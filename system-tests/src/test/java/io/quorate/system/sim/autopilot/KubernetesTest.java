@@ -233,20 +233,37 @@ class KubernetesTest {
      */
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
-    void aDeploymentDeletesTheVotersBeforeAStandbyHasAVote(String protocol) {
+    void aDeploymentMovesEachVoteBeforeItDeletesTheVoter(String protocol) {
         pods = new Pods(protocol, replaceAfterMillis);
         pods.usesPodIp = true;
 
-        pods.delete("n1");
-        pods.create("n4", 1, START_MILLIS);
-        pods.await(
-                Pods.PRE_STOP_MILLIS + Pods.PROBE_MILLIS,
-                () -> pods.all.get("n4").isReady());
-        pods.delete("n2");
-        pods.create("n5", 1, START_MILLIS);
-        pods.runUntil(REPLACEMENT_MILLIS, () -> false);
+        for (int n = 1; n <= 3; n++) {
+            String next = "n" + (n + 3);
+            pods.delete("n" + n);
+            pods.create(next, 1, START_MILLIS);
+            pods.await(
+                    Pods.PRE_STOP_MILLIS + Pods.PROBE_MILLIS,
+                    () -> pods.all.get(next).isReady());
+        }
+        pods.await(2 * Pods.PRE_STOP_MILLIS, () -> pods.all.size() == 3);
 
+        assertThat(pods.fleet.voters()).containsExactlyInAnyOrder("n4", "n5", "n6");
+        assertWritesWentOn();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void votersGiveTheirVotesAwayWhenTheNumberOfReplicasFalls(String protocol) {
+        statefulSet(protocol, false);
+        replicas = 5;
+        awaitAllReady(30_000);
+        vote("n3", "n4", "n5");
+        pods.await(30_000, () -> pods.fleet.standbys().size() == 2 && pods.fleet.isWhole(3));
+
+        replicas = 3;
+
+        awaitAllReady(20_000);
         assertThat(pods.fleet.voters()).containsExactlyInAnyOrder("n1", "n2", "n3");
-        assertThat(pods.longestGapMillis).isGreaterThan(REPLACE_AFTER_MILLIS);
+        assertWritesWentOn();
     }
 }

@@ -131,7 +131,7 @@ class DeferredDecisionsTest {
             start("raft", 1, run * SimSetup.SEED_WITHOUT_SUBSCRIBERS);
             addLearner("n2");
             LocalReplica<Ledger> closing = (LocalReplica<Ledger>) replica(leader);
-            shares += shareOfWait("n2", () -> closing.releaseLeadership().toCompletableFuture());
+            shares += shareOfWait("n2", () -> closing.leave().toCompletableFuture());
         }
         assertThat(shares / SEEDS).isLessThan(0.89);
     }
