@@ -26,6 +26,8 @@ enum Ingredient {
     TIGHT_LIMITS(Kind.FEATURE),
     /** Machines stay down or cut off through several operations. */
     ABSENCES(Kind.FEATURE),
+    /** The cluster grows from one node, whose file goes on naming only itself. */
+    SOLE_FOUNDER(Kind.FEATURE),
 
     VOTERS(Kind.CHANGE),
     REPLACEMENT(Kind.CHANGE),
@@ -56,8 +58,14 @@ enum Ingredient {
     RESTORED_COPY(Kind.CHORE),
     /** After a recovery, the old majority returns and serves, too. */
     OLD_MAJORITY(Kind.CHORE),
+    /** An unrelated cluster with the same name answers at an address that a client was given. */
+    NAMESAKE(Kind.CHORE),
+    /** A member restarts with its old file and an empty directory, and an operator replaces it. */
+    LOST_DISK(Kind.CHORE),
     /** Machines and disks are lost and replaced, and only the autopilot repairs that. */
     CHURN(Kind.CHORE),
+    /** An orchestrator replaces every machine with an empty one, each as soon as a successor is ready. */
+    ROLL_OUT(Kind.CHORE),
     /** A member runs, but has an {@link Ailment}. */
     HALF_ALIVE(Kind.CHORE),
     /** A caller sends more slow commands than the cluster can apply. */
@@ -107,8 +115,8 @@ enum Ingredient {
         return Optional.ofNullable(
                 switch (this) {
                     case FAILING_MIGRATION -> MIGRATIONS;
-                    case SLOW_QUERIES, WATCHES, SUBSCRIBERS, RESTORED_COPY, OLD_MAJORITY -> REMOTE_CLIENTS;
-                    case CHURN -> AUTOPILOT;
+                    case SLOW_QUERIES, WATCHES, SUBSCRIBERS, RESTORED_COPY, OLD_MAJORITY, NAMESAKE -> REMOTE_CLIENTS;
+                    case CHURN, ROLL_OUT -> AUTOPILOT;
                     default -> null;
                 });
     }
@@ -138,7 +146,7 @@ enum Ingredient {
         }
         return (this == CANCELLATION && other.kind == Kind.OPERATION)
                 || (this == STORED_STATE && other == MOVE_TO_DATABASE)
-                || (other == UNFIT_CHANGE && changesMembersUnasked())
+                || (other.needsOperator() && changesMembersUnasked())
                 || (this == TIGHT_LIMITS && other.bringsLoad());
     }
 
@@ -152,7 +160,11 @@ enum Ingredient {
     }
 
     private boolean changesMembersUnasked() {
-        return this == AUTOPILOT || this == CHURN;
+        return this == AUTOPILOT || needs().equals(Optional.of(AUTOPILOT));
+    }
+
+    private boolean needsOperator() {
+        return this == UNFIT_CHANGE || this == SOLE_FOUNDER || this == LOST_DISK;
     }
 
     /** True if this step proposes heavy lines of the {@link Ledger} at any member. */

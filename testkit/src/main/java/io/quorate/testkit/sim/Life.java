@@ -75,8 +75,9 @@ final class Life extends RandomScenario {
 
     private static SimWorld world(SimSetup swarm, LifePlan plan, LifeDistance distance, LifeService.Maker maker) {
         Randomness random = Randomness.of(swarm.seed(), "setup of a life");
+        int nodes = random.any(List.of(1, 3, 3, 3, 3, 3, 3, 5));
         SimSetup setup = distance.fit(swarm)
-                .withNodes(random.any(List.of(1, 3, 3, 3, 3, 3, 3, 5)))
+                .withNodes(plan.has(Ingredient.SOLE_FOUNDER) ? 1 : nodes)
                 .changing(random.chance(0.1) ? Voters.STOP_SIGN : Voters.AUTOMATIC);
         setup = plan.has(Ingredient.TIGHT_LIMITS) ? setup.with(tight(setup.limits(), random)) : setup;
         setup = plan.has(Ingredient.PART) ? setup.withPart(maker.part().orElseThrow()) : setup;
@@ -151,7 +152,10 @@ final class Life extends RandomScenario {
         must(() -> "the cluster forms", () -> machines.all().stream().noneMatch(SimMachines::isBlank));
         genesis = machines.all().get(0).disk.epoch().configuration();
         majority.allServe();
-        Stream.of(Ingredient.STORED_STATE, Ingredient.AUTOPILOT, Ingredient.TIGHT_LIMITS)
+        if (plan.has(Ingredient.SOLE_FOUNDER)) {
+            changes.growFromOneNode();
+        }
+        Stream.of(Ingredient.STORED_STATE, Ingredient.AUTOPILOT, Ingredient.TIGHT_LIMITS, Ingredient.SOLE_FOUNDER)
                 .filter(plan::has)
                 .forEach(reach::saw);
         service.begin();
@@ -217,7 +221,10 @@ final class Life extends RandomScenario {
                         entry(Ingredient.OLD_DIRECTORY, disasters::startOldDirectory),
                         entry(Ingredient.RESTORED_COPY, neighbours::restoreBeside),
                         entry(Ingredient.OLD_MAJORITY, neighbours::returnOldMajority),
+                        entry(Ingredient.NAMESAKE, neighbours::startNamesake),
+                        entry(Ingredient.LOST_DISK, changes::loseADisk),
                         entry(Ingredient.CHURN, autopilot::churn),
+                        entry(Ingredient.ROLL_OUT, autopilot::rollOut),
                         entry(Ingredient.HALF_ALIVE, strain::halfAlive),
                         entry(Ingredient.OVERLOAD, strain::overload),
                         entry(Ingredient.SLOW_MEMBER, () -> strain.lag(LifeLag::slowDown)),

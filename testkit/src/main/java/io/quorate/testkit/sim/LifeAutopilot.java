@@ -83,6 +83,13 @@ final class LifeAutopilot {
         return true;
     }
 
+    boolean rollOut() {
+        grow(wanted);
+        life.majority.allServe();
+        new LifeRollOut(life, () -> start(newName())).run();
+        return true;
+    }
+
     /** The voters fall by more than one only if a second lost directory makes room for its successor, while the first gap is still open. */
     private boolean keepsVoters(Configuration before, Configuration after) {
         int gap = wanted - after.voters().size();

@@ -18,6 +18,10 @@ import java.util.function.Function;
 /** The changes of a {@link Life}. One that meets no trouble and no autopilot must succeed, and each one must end. */
 final class LifeChanges {
     private static final long CHANGE_MILLIS = 90_000;
+    private static final long REDIAL_MICROS = 1_000_000;
+    /** A new cluster forms sooner. */
+    private static final long FORMATION_MILLIS = 4_000;
+
     private static final int QUICK_ATTEMPTS = 10;
     /** The later attempts follow after a second, and outlast a change that waits for a silent learner. */
     private static final int MOST_ATTEMPTS = 60;
@@ -85,6 +89,30 @@ final class LifeChanges {
         succeed(wish);
         SimNode next = wish.newcomers().get(0);
         life.must(() -> next.place + " becomes a member", () -> SimMachines.isIn(life.latest(), next));
+    }
+
+    void growFromOneNode() {
+        succeed(wishes.twoMoreVoters(life.latest(), life.choices));
+        life.majority.allServe();
+    }
+
+    /** The other members dial the empty node only after the default pause of the transport. It must not form a cluster meanwhile. */
+    boolean loseADisk() {
+        SimNetwork network = life.cluster.world.network;
+        long usual = network.redialMicros;
+        network.redialMicros = REDIAL_MICROS;
+        Optional<Wish> replacement = wishes.loseADisk(life.latest(), life.choices);
+        for (SimNode empty : replacement.map(Wish::newcomers).orElse(List.of())) {
+            life.tell(empty.place + " restarts with an empty directory, and the members "
+                    + empty.listed().keySet());
+            life.service.propose(empty.id.text());
+            life.check(
+                    !life.waitFor(empty::hasTakenPart, FORMATION_MILLIS),
+                    () -> empty.place + " has formed a second cluster");
+        }
+        network.redialMicros = usual;
+        replacement.ifPresent(this::succeed);
+        return replacement.isPresent();
     }
 
     boolean involveUnfitNodes() {

@@ -32,17 +32,28 @@ final class LifeNeighbours {
         }
         boolean isCopy = life.choices.chance(0.5);
         SimNeighbour staging = new SimNeighbour(life.cluster.world, isCopy ? "a copy" : "a restored cluster");
-        NodeId name = NodeId.of("s1");
-        InitialCluster file = new InitialCluster(
-                "staging",
-                life.latest().protocol(),
-                new TreeMap<>(Map.of(name, place.get() + ":7400")),
-                Quorums.majority(1));
-        SimNode machine =
-                staging.add(life.members().get(0), new SimNode.Blueprint(name, file, place.get(), new MemoryStorage()));
-        SimDisasters.restore(backup.get(), machine, life.choices, isCopy);
+        SimDisasters.restore(backup.get(), addEmptyNode(staging, "staging", place.get()), life.choices, isCopy);
         life.tell("restores a backup at " + place.get() + (isCopy ? " as a copy" : ""));
         return runBeside(staging, isCopy);
+    }
+
+    /** Forms an unrelated cluster with the same name, at such an address. */
+    boolean startNamesake() {
+        Optional<NodeId> place = freeAddress();
+        if (place.isEmpty()) {
+            return false;
+        }
+        SimNeighbour namesake = new SimNeighbour(life.cluster.world, "an unrelated cluster with the same name");
+        addEmptyNode(namesake, life.cluster.name, place.get());
+        life.tell("another cluster with the same name forms at " + place.get());
+        return runBeside(namesake, true);
+    }
+
+    private SimNode addEmptyNode(SimNeighbour neighbour, String cluster, NodeId place) {
+        NodeId name = NodeId.of("s1");
+        InitialCluster file = new InitialCluster(
+                cluster, life.latest().protocol(), new TreeMap<>(Map.of(name, place + ":7400")), Quorums.majority(1));
+        return neighbour.add(life.members().get(0), new SimNode.Blueprint(name, file, place, new MemoryStorage()));
     }
 
     /** Returns an address of a client at which no process runs. If there is none, stops a machine that is not needed. */

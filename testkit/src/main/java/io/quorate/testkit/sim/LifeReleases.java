@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 /** The roll-outs of a {@link Life}, as docs/upgrades.md and docs/databases.md describe them, and the advice of the nodes. */
 final class LifeReleases {
-    private static final long CLOSE_MILLIS = 2_000;
+    private static final long CLOSE_MILLIS = 10_000;
     private static final long PATIENCE_MILLIS = 5_000;
 
     private final Life life;

@@ -222,7 +222,11 @@ public final class LifeSearch {
             impossible.addAll(OF_LEDGER);
             Stream.of(Ingredient.values()).filter(Ingredient::bringsLoad).forEach(impossible::add);
             impossible.addAll(OF_ITS_USERS);
-            impossible.addAll(List.of(Ingredient.MOVE_TO_DATABASE, Ingredient.RESTORED_COPY, Ingredient.OLD_MAJORITY));
+            impossible.addAll(List.of(
+                    Ingredient.MOVE_TO_DATABASE,
+                    Ingredient.RESTORED_COPY,
+                    Ingredient.OLD_MAJORITY,
+                    Ingredient.NAMESAKE));
         }
         return preset.without(impossible);
     }

@@ -10,6 +10,8 @@ import io.quorate.spi.support.Randomness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -54,6 +56,32 @@ final class MemberChanges {
     Wish newLearner(Configuration inForce, Randomness choices) {
         begin(inForce, choices);
         return learner(newcomer(), true);
+    }
+
+    /** Returns the addition of two new voters. */
+    Wish twoMoreVoters(Configuration inForce, Randomness choices) {
+        begin(inForce, choices);
+        return voters(now.voterIds(), 2).orElseThrow();
+    }
+
+    /**
+     * Restarts a member with its old file and an empty directory, and returns its replacement. Prefers a member whose file names only
+     * itself. Empty if the cluster cannot spare it.
+     */
+    Optional<Wish> loseADisk(Configuration inForce, Randomness choices) {
+        begin(inForce, choices);
+        List<SimNode> members = machines.present(now.members());
+        SimNode old = members.stream()
+                .filter(machine -> machine.listed().size() == 1)
+                .findFirst()
+                .orElse(random.any(members));
+        if (!canSpare(SimMachines.member(old))) {
+            return Optional.empty();
+        }
+        SortedMap<NodeId, String> listed = new TreeMap<>(old.listed());
+        listed.put(old.id, SimMachines.member(old).address());
+        newcomers.add(machines.start(old.id, old.place, listed));
+        return Optional.of(replacement(old.id));
     }
 
     /** Starts nodes with names that have never been in use. */
@@ -164,8 +192,12 @@ final class MemberChanges {
             }
         });
         start(old.id(), isInPlace ? SimTransport.place(old.address()) : machines.newPlace(old.id()));
-        Configuration wanted = now.withReplaced(old.id().text()).retaining(false);
-        return Optional.of(wish("a replacement of " + old.id(), replica -> replica.reconfigure(wanted)));
+        return Optional.of(replacement(old.id()));
+    }
+
+    private Wish replacement(NodeId name) {
+        Configuration wanted = now.withReplaced(name.text()).retaining(false);
+        return wish("a replacement of " + name, replica -> replica.reconfigure(wanted));
     }
 
     /** Prefers absent voters, as an operator does. */

@@ -61,6 +61,19 @@ final class UnfitChanges {
         return request.orElseGet(() -> exchange("all voters replaced", voters.size()));
     }
 
+    /** Returns a change whose new voters are all unfit. In most, no old voter stays. */
+    Request withSeveralNewVoters() {
+        List<SimNode> kept = random.some(voters, random.chance(0.3) ? 1 : 0);
+        List<SimNode> added = members.startNew(now, random, (int) random.between(2, MOST_VOTERS - kept.size()));
+        String[] names = names(kept, added);
+        return new Request(
+                "several new voters",
+                added,
+                added,
+                random.chance(0.3),
+                reconfigure(latest -> latest.withVoters(names)));
+    }
+
     // Changes with new nodes
 
     private Request exchange(String way, int leaving) {

@@ -1,6 +1,8 @@
 package io.quorate.testkit.sim;
 
+import io.quorate.api.NodeId;
 import io.quorate.testkit.internal.engine.SlowTask;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +25,7 @@ final class UnfitNodes {
     private final SimRelease present;
 
     private final Set<SimNode> haveLoaded = new HashSet<>();
+    private final List<List<NodeId>> blocked = new ArrayList<>();
     private boolean isCured;
 
     UnfitNodes(Life life, List<SimNode> machines, Unfitness unfitness) {
@@ -46,6 +49,17 @@ final class UnfitNodes {
             case SLOW -> slowDown(machine);
             case LOADING -> delayFirstLoad(machine, micros(LONGEST_LOAD_MILLIS));
             case DOWNLOADING -> machine.hang(lanes -> List.of(lanes.snapshots()), micros(LONGEST_DOWNLOAD_MILLIS));
+            case UNLINKED -> blockLinksOf(machine);
+        }
+    }
+
+    private void blockLinksOf(SimNode machine) {
+        for (SimNode other : machines) {
+            if (other != machine && life.choices.chance(0.6)) {
+                life.tell(machine.place + " cannot send to " + other.place);
+                life.cluster.world.network.block(machine.place, other.place);
+                blocked.add(List.of(machine.place, other.place));
+            }
         }
     }
 
@@ -106,11 +120,12 @@ final class UnfitNodes {
         machine.start();
     }
 
-    /** Restarts the machines with enough heap, a fast processor and the present release. */
+    /** Restarts the machines with enough heap, a fast processor, all links and the present release. */
     void cure() {
         life.tell(SimMachines.places(machines) + " are cured");
         isCured = true;
         life.cluster.world.heavyMicros = 0;
+        blocked.forEach(link -> life.cluster.world.network.unblock(link.get(0), link.get(1)));
         machines.forEach(
                 machine -> restart(machine, unfitness == Unfitness.OLDER_RELEASE ? present : machine.release()));
     }

@@ -17,7 +17,9 @@ enum Unfitness {
     /** The first snapshot takes up to 50 s to load, or to import into the database. */
     LOADING,
     /** The download of a snapshot takes up to 20 s. */
-    DOWNLOADING;
+    DOWNLOADING,
+    /** A firewall blocks most links between the new nodes, which reach all others. */
+    UNLINKED;
 
     /** True if the node becomes fit without help, so that a change must wait for it. */
     boolean endsByItself() {

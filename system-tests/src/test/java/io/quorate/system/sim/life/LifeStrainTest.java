@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the first lives whose plans have a half-alive, slow or degraded member, an overload, or a large state. */
+/** Runs the first lives whose plans have a rare step, such as a half-alive member, an overload, a lost disk or a roll-out. */
 @Tag("slow")
 class LifeStrainTest {
     @ParameterizedTest
@@ -25,7 +25,12 @@ class LifeStrainTest {
         "omnipaxos, DEGRADED_MEMBER, the leader \\S+ has a full heap",
         "omnipaxos, OVERLOAD, sends too much",
         "raft, OVERLOAD, sends too much",
-        "omnipaxos, LARGE_STATE, has grown large"
+        "omnipaxos, LARGE_STATE, has grown large",
+        "raft, LOST_DISK, 'an empty directory, and the members \\[n1]'",
+        "omnipaxos, NAMESAKE, another cluster with the same name",
+        "raft, UNFIT_CHANGE, none of the next voters",
+        "omnipaxos, ROLL_OUT, its disk is deleted",
+        "raft, ROLL_OUT, its disk is deleted"
     })
     void theClusterServesWithoutHelp(String protocol, String step, String event) {
         LifeSearch search = new ServiceLife(protocol, "all").search();
