@@ -100,9 +100,16 @@ final class MemberWatch {
     /** True if another member runs, is not closing, and may vote once it has caught up. */
     boolean isCandidate(Member member) {
         return !isMe(member)
-                && usability.of(member).isConnected()
+                && runs(member)
                 && !usability.isDegraded(member)
-                && profiles.of(member).filter(profile -> profile.priority() > 0).isPresent();
+                && profiles.lastOf(member)
+                        .filter(profile -> profile.priority() > 0)
+                        .isPresent();
+    }
+
+    /** True while the connection to a member is open. A silent member may only pause, but one that has ended closes it. */
+    boolean runs(Member member) {
+        return isMe(member) || usability.connectsTo(member);
     }
 
     MemberRecord of(Member member) {

@@ -68,7 +68,7 @@ final class VoteHandover {
     }
 
     private boolean reachesMajority(List<Member> voters) {
-        return voters.stream().filter(voter -> watch.use(voter).isConnected()).count() > voters.size() / 2;
+        return voters.stream().filter(watch::runs).count() > voters.size() / 2;
     }
 
     private boolean isOver(EpochRun run) {
@@ -105,6 +105,11 @@ final class VoteHandover {
     }
 
     private void ask(Step step, Node standby) {
+        if (!changes.drivesNone()) {
+            obstacle = "this replica drives another change";
+            changes.cancel(); // It would end with this replica anyway.
+            return;
+        }
         LOG.info("{}: the autopilot {}", self, step);
         Change change = changes.begin(step.request());
         attempt = Optional.of(new Attempt(change, standby.member()));

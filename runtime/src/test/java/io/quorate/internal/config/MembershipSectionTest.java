@@ -190,9 +190,6 @@ class MembershipSectionTest extends ConfCase {
                 .singleElement()
                 .asString()
                 .contains("use an odd number");
-        assertThat(warnings(withLines("autopilot.voters = 3")))
-                .singleElement()
-                .asString()
-                .contains("it can form a second cluster");
+        assertThat(warnings(withLines("autopilot.voters = 3"))).isEmpty();
     }
 }

@@ -49,7 +49,8 @@ class ClusterFormationTest {
                 opened::add);
         TreeMap<NodeId, String> members = new TreeMap<>();
         List.of(nodes).forEach(node -> members.put(NodeId.of(node), node + ":1"));
-        formation.begin(new InitialCluster("orders", "raft", members, Quorums.majority(nodes.length)), List.of());
+        formation.begin(
+                new InitialCluster("orders", "raft", members, Quorums.majority(nodes.length), false), List.of());
         return formation;
     }
 

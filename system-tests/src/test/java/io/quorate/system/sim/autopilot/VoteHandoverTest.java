@@ -4,6 +4,8 @@ import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
+import io.quorate.api.Change;
+import io.quorate.api.NodeId;
 import io.quorate.internal.setup.AutopilotSettings;
 import io.quorate.spi.support.Ticks;
 import io.quorate.system.sim.Level;
@@ -112,6 +114,33 @@ class VoteHandoverTest {
         within(10_000, () -> Fleet.serves(next));
 
         closeWithin(3_000, "n1");
+
+        assertThat(fleet.voters()).contains("n4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aVoterWaitsForAStandbyThatPauses(String protocol) {
+        start(protocol, 1, "n2");
+        node(cluster, "n2").pause(3_000_000);
+        cluster.runFor(1_200);
+
+        closeWithin(5_000, "n1");
+
+        assertThat(fleet.voters()).containsExactly("n2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aChangeThatWaitsGivesWay(String protocol) {
+        files.put("n5", settings("", 0));
+        start(protocol, 3, "n4", "n5");
+        cluster.crash("n5");
+        Change waiting = cluster.replica("n1").orElseThrow().addLearner(NodeId.of("n5"), true);
+        cluster.runFor(1_000);
+        assertThat(waiting.result()).isNotDone();
+
+        closeWithin(HANDOVER_MILLIS, "n1");
 
         assertThat(fleet.voters()).contains("n4");
     }
