@@ -451,7 +451,10 @@ public abstract class DirectoryScenarios extends ClusterScenarios {
         done(replica("n1").reconfigure(current("n1").withVoters("n1", "n2", "n3")));
         write(5);
         directories().loseData();
+        cluster.isolate("n1");
         directories().delete("n1");
+        serves("n1"); // The partition has outlasted the time for which it listens.
+        cluster.heal();
         until("n1 halts", () -> directories().haltReason("n1").isPresent());
         assertThat(directories().haltReason("n1").orElseThrow()).contains("another cluster");
         cluster.runFor(5_000);

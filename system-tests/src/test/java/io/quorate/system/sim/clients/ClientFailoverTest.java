@@ -19,6 +19,7 @@ import io.quorate.system.sim.Protocols;
 import io.quorate.testkit.TestCluster;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
+import io.quorate.testkit.sim.SimDisasters;
 import io.quorate.testkit.sim.SimRecovery;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.ArrayList;
@@ -383,6 +384,7 @@ class ClientFailoverTest {
     @Test
     void aSubscriptionEndsAlsoIfTheNewClusterHasNoCommands() {
         start(Protocols.RAFT);
+        new SimDisasters(cluster).declareLogsInMemory();
         connect(cluster.names());
         List<String> events = subscribe();
         until(() -> events.size() == 1);
