@@ -98,6 +98,19 @@ class InFlightBytesTest {
     }
 
     @Test
+    void aNodeThatBeginsOnAFullLinkDoesNotTakeTheQueueForDistance() {
+        millis += 1_000;
+        bytes.reroute();
+        millis += 2;
+        bytes.pingReturned();
+        send(1, ByteLimit.LEAST_BYTES);
+        millis += 200;
+        turn(last, last);
+        assertThat(limit.distanceMicros()).isEqualTo(2_000);
+        assertThat(limit.room()).isEqualTo(ByteLimit.LEAST_BYTES);
+    }
+
+    @Test
     void busyNodesShareThoseBytes() {
         assertThat(leastAfter(1_000, 3_000)).isBetween(80_000L, 100_000L);
     }

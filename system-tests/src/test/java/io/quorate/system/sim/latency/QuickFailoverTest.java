@@ -45,6 +45,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QuickFailoverTest {
     private static final int SEEDS = 9;
 
+    /** Pauses with slow disks vary widely, so two medians need more seeds until they agree within a tenth. */
+    private static final int MANY_SEEDS = 31;
+
     private static SimSetup setup(String protocol, long seed) {
         return SimSetup.of(Quorate.with().protocol(protocol), seed);
     }
@@ -59,7 +62,11 @@ class QuickFailoverTest {
     }
 
     private static long median(LongUnaryOperator ofSeed) {
-        return LongStream.rangeClosed(1, SEEDS).map(ofSeed).sorted().toArray()[SEEDS / 2];
+        return median(SEEDS, ofSeed);
+    }
+
+    private static long median(int seeds, LongUnaryOperator ofSeed) {
+        return LongStream.rangeClosed(1, seeds).map(ofSeed).sorted().toArray()[seeds / 2];
     }
 
     private static SimCluster serving(SimSetup setup, Consumer<SimCluster> prepare) {
@@ -121,10 +128,12 @@ class QuickFailoverTest {
             node(cluster, node).slowDisk(slowness);
         });
 
-        // Even without any hurry, three split votes of Raft on such a link can outlast the deadline of a command.
-        long unhurried = median(seed -> pause(withChosenTimeouts(protocol, seed), Kind.DEAD_MACHINE, slow, 2));
+        int seeds = slowness > 1 ? MANY_SEEDS : SEEDS;
 
-        assertThat(median(seed -> pause(setup(protocol, seed), Kind.CRASH, slow, 2)))
+        // Even without any hurry, three split votes of Raft on such a link can outlast the deadline of a command.
+        long unhurried = median(seeds, seed -> pause(withChosenTimeouts(protocol, seed), Kind.DEAD_MACHINE, slow, 2));
+
+        assertThat(median(seeds, seed -> pause(setup(protocol, seed), Kind.CRASH, slow, 2)))
                 .as("the pause, which differs by chance where the core does not hurry at all")
                 .isLessThan(unhurried * 11 / 10);
     }
@@ -137,9 +146,11 @@ class QuickFailoverTest {
             cluster.names().forEach(node -> node(cluster, node).slowDisk(200));
         };
 
-        assertThat(median(seed -> pause(setup("raft", seed), Kind.CRASH, slow, 5)))
-                .isLessThan(
-                        median(seed -> pause(withChosenTimeouts("raft", seed), Kind.DEAD_MACHINE, slow, 5)) * 11 / 10);
+        assertThat(median(MANY_SEEDS, seed -> pause(setup("raft", seed), Kind.CRASH, slow, 5)))
+                .isLessThan(median(
+                                MANY_SEEDS, seed -> pause(withChosenTimeouts("raft", seed), Kind.DEAD_MACHINE, slow, 5))
+                        * 11
+                        / 10);
     }
 
     private static long pauseOf(String protocol, long seed, Function<Client<Shop>, CompletableFuture<?>> call) {

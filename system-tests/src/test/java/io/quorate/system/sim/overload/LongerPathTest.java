@@ -99,17 +99,26 @@ class LongerPathTest {
         }
     }
 
-    @ParameterizedTest(name = "{0}, {1} voters, {2}, {3} bytes, starting {4} ms apart")
+    @ParameterizedTest(name = "{0}, {1} voters, {2}, {3} bytes, starting {4} ms apart, {5} seeds")
     @CsvSource({
-        "omnipaxos, 3, three nodes, 20000, 0",
-        "omnipaxos, 5, three nodes, 20000, 0",
-        "omnipaxos, 3, three nodes, 60000, 1700",
-        "omnipaxos, 5, three nodes, 20000, 1700",
-        "omnipaxos, 5, leader, 100000, 0",
-        "raft, 5, all nodes, 20000, 0"
+        "omnipaxos, 3, three nodes, 20000, 0, 1",
+        "omnipaxos, 5, three nodes, 20000, 0, 1",
+        "omnipaxos, 3, three nodes, 60000, 1700, 1",
+        "omnipaxos, 5, three nodes, 20000, 1700, 8",
+        "omnipaxos, 5, leader, 100000, 0, 1",
+        "raft, 5, all nodes, 20000, 0, 1"
     })
-    void nodesThatFillALinkKeepTheirLeader(String protocol, int voters, String place, int bytes, int apartMillis) {
-        try (BusyCluster cluster = start(protocol, voters, 0)) {
+    void nodesThatFillALinkKeepTheirLeader(
+            String protocol, int voters, String place, int bytes, int apartMillis, int seeds) {
+        for (int seed = 1; seed <= seeds; seed++) {
+            fillALink(
+                    SimSetup.of(Quorate.with().protocol(protocol), seed).withNodes(voters), place, bytes, apartMillis);
+        }
+    }
+
+    private static void fillALink(SimSetup setup, String place, int bytes, int apartMillis) {
+        try (BusyCluster cluster = new BusyCluster(setup, Shape.PLAIN)) {
+            int voters = cluster.sim.names().size();
             long bytesPerSecond = 30 * 125_000;
             cluster.sim.traffic().limit(bytesPerSecond);
             int leaderships = cluster.sim.leaderships();
@@ -121,7 +130,9 @@ class LongerPathTest {
             }
             calls.forgetOutcomes();
             cluster.sim.runFor(25_000);
-            assertThat(cluster.sim.leaderships()).isEqualTo(leaderships);
+            assertThat(cluster.sim.leaderships())
+                    .as("the leaderships with seed %d", setup.seed())
+                    .isEqualTo(leaderships);
             assertThat((double) calls.count(Outcome.Decided.class) * bytes * (voters - 1) / (25 * bytesPerSecond))
                     .as("the used part of the link")
                     .isGreaterThan(0.85);
