@@ -7,7 +7,7 @@
  *   <li>At the node, a command waits in the {@code Backlog} of its source: a remote client, or all local callers. A {@code FairQueue}
  *       chooses the next source whenever the node's one {@code SendWindow} has room. Renewals of leases do not wait.
  *   <li>The window holds a quarter of a second of <em>work</em>, which returns when commands are applied. A {@code ByteLimit} counts
- *       the bytes until they have crossed the links, and a much wider one until they are applied.
+ *       the bytes until they have crossed the links, and a much wider one until they are applied. That one stays within the log cache.
  *   <li>A read waits only for the applier, where it takes turns with the commands.
  * </ol>
  *

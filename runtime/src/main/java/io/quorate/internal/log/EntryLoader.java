@@ -77,9 +77,18 @@ public record EntryLoader(LogCache cache, LogWriter writer) {
      * @param found receives at least one entry on the loop, possibly before this method returns
      */
     public void blocks(long from, long to, int budget, Consumer<List<EntryBlock>> found) {
+        blocks(from, to, budget, budget, found);
+    }
+
+    /** Like {@link #blocks}, but a read that waits for large writes returns more than its budget, up to the size of the cache. */
+    public void catchUp(long from, long to, int budget, Consumer<List<EntryBlock>> found) {
+        blocks(from, to, budget, (int) Math.min(cache.maxBytes(), Integer.MAX_VALUE), found);
+    }
+
+    private void blocks(long from, long to, int budget, int mostBytes, Consumer<List<EntryBlock>> found) {
         List<EntryBlock> hot = cache.parts(from, to, budget);
         if (hot.isEmpty()) {
-            writer.read(from, to, budget, block -> found.accept(List.of(block)));
+            writer.read(from, to, budget, mostBytes, block -> found.accept(List.of(block)));
         } else {
             found.accept(hot);
         }

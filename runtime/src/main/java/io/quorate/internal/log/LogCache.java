@@ -66,6 +66,10 @@ public final class LogCache {
         last += block.count();
     }
 
+    long maxBytes() {
+        return maxBytes;
+    }
+
     /** Returns the size of all entries that were appended since the start. */
     public long appendedBytes() {
         return appendedBytes;

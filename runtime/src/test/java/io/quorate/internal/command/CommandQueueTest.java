@@ -22,7 +22,7 @@ class CommandQueueTest {
 
     private long now;
     private final OpenCommands open = new OpenCommands(() -> now * 10_000_000);
-    private final InFlightCommands inFlight = new InFlightCommands(open, DEADLINE, () -> false);
+    private final InFlightCommands inFlight = new InFlightCommands(open, DEADLINE, 16 << 20, () -> false);
     private final CommandQueue queue =
             new CommandQueue(open, inFlight, DEADLINE, command -> new Outcome.Dropped<>("late"));
     private final List<String> ends = new ArrayList<>();

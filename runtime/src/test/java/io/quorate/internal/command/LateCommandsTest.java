@@ -14,7 +14,7 @@ class LateCommandsTest {
 
     private long nanos;
     private final OpenCommands open = new OpenCommands(() -> nanos);
-    private final InFlightCommands inFlight = new InFlightCommands(open, DEADLINE, () -> false);
+    private final InFlightCommands inFlight = new InFlightCommands(open, DEADLINE, 16 << 20, () -> false);
     private final CommandQueue queue =
             new CommandQueue(open, inFlight, DEADLINE, command -> new Outcome.Dropped<>("late"));
     private final int window = 32;

@@ -63,6 +63,28 @@ class LogWriterTest {
         assertThat(storage.writes.get(1).cells()).containsEntry(Cell.WRITES, IdentityFormat.encode(2));
     }
 
+    private int entriesReadBehind(LogWrite write, int mostBytes) {
+        int[] count = new int[1];
+        writer.write(write, () -> {});
+        writer.read(1, 20, 1, mostBytes, block -> count[0] = block.count());
+        for (int request = 0; request < 2; request++) {
+            disk.runAll();
+            loop.runAll();
+        }
+        return count[0];
+    }
+
+    @Test
+    void aReaderThatCatchesUpGetsMoreThanTheWritesForWhichItWaits() {
+        assertThat(entriesReadBehind(append(1, "a".repeat(20).split("")), 1))
+                .as("the limit")
+                .isOne();
+        assertThat(entriesReadBehind(append(21, "a", "a", "a"), 1 << 20)).isBetween(6, 7);
+        assertThat(entriesReadBehind(LogWriter.NOTHING, 1 << 20))
+                .as("an idle disk")
+                .isOne();
+    }
+
     @Test
     void notesWaitForTheNextWriteAndAreNotCounted() {
         writer.note(Map.of(Cell.PEERS, new byte[] {1}, Cell.PEER_WRITES, new byte[] {1}));

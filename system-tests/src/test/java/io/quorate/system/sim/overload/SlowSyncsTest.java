@@ -103,6 +103,21 @@ class SlowSyncsTest {
         }
     }
 
+    /** The open commands are twice as large as the log cache. Entries that the applier must read from disk wait for the syncs. */
+    @Tag("search")
+    @ParameterizedTest(name = "{0}, at the {1}")
+    @CsvSource({"raft, follower", "omnipaxos, leader"})
+    void aLargeImportKeepsItsRate(String protocol, String place) {
+        try (BusyCluster cluster = start(protocol)) {
+            Client<Shop> client = warmClient(cluster, place);
+            slowDown(cluster, cluster.sim.names());
+            Upload document = new Upload(0, new byte[60_000]);
+            Calls uploads = new Calls(cluster.sim).keepOpen(600, () -> client.propose(document));
+            cluster.sim.runFor(4_000);
+            assertThat(uploads.count(Outcome.Decided.class)).as("%s", uploads).isGreaterThan(2_000);
+        }
+    }
+
     @Tag("search")
     @ParameterizedTest(name = "{0}, at the {1}")
     @CsvSource({"raft, leader", "omnipaxos, remote follower"})
@@ -183,10 +198,18 @@ class SlowSyncsTest {
     }
 
     @Tag("search")
-    @ParameterizedTest(name = "{0}, at the {1}")
-    @CsvSource({"raft, leader", "omnipaxos, follower"})
-    void aDiskWithoutSpareBandwidthKeepsTheLogShort(String protocol, String place) {
-        try (BusyCluster cluster = start(protocol, world -> world.atSetUp(node -> node.limitDisk(12_000_000)))) {
+    @ParameterizedTest(name = "{0}, at the {1}, seed {2}")
+    @CsvSource({
+        "raft, leader, 1",
+        "omnipaxos, follower, 1",
+        "omnipaxos, follower, 2",
+        "omnipaxos, follower, 3",
+        "omnipaxos, follower, 4"
+    })
+    void aDiskWithoutSpareBandwidthKeepsTheLogShort(String protocol, String place, int seed) {
+        SimSetup setup = SimSetup.of(Quorate.with().protocol(protocol), seed);
+        try (BusyCluster cluster =
+                new BusyCluster(setup, Shape.PLAIN, world -> world.atSetUp(node -> node.limitDisk(12_000_000)))) {
             Client<Shop> client = warmClient(cluster, place);
             Client<Shop> other = cluster.client(cluster.leader(), true);
             Upload document = new Upload(0, new byte[60_000]);
