@@ -82,9 +82,9 @@ final class StateSize {
         return saveMillis > 0;
     }
 
-    /** Returns the time that an operator must add to each deadline. */
+    /** Returns the time that an operator must add to each deadline. Downloads are slow even before the state grows. */
     long patienceMillis() {
-        return isLarge() ? TASKS_PER_STEP * LONGEST_LARGE_MILLIS : 0;
+        return bulkBytes > 0 ? TASKS_PER_STEP * LONGEST_LARGE_MILLIS : 0;
     }
 
     /** Writes the end of a snapshot. */
