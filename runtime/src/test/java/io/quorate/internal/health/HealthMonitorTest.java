@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.Quorums;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.Role;
 import io.quorate.internal.epoch.EpochRun;
@@ -138,6 +139,24 @@ class HealthMonitorTest {
 
         assertThat(leaderlessAfterATick(fresh).detail())
                 .startsWith("nothing can be decided until this node hears 1 more of [n2]");
+    }
+
+    /** The leader and this node are a quorum for decisions, but an election needs the report of a voter that has not come yet. */
+    @Test
+    void aNewReplicaThatHasServedLacksOnlyALeaderUntilTheReportsAreOverdue() {
+        Member third = new Member(NodeId.of("n3"), new UUID(0, 3), "n3:1");
+        Configuration all = Configuration.genesis("toy", List.of(SELF, LEADER, third), new Quorums(3, 1));
+        EpochRun leaderless = Epochs.withStatus(
+                hello(SELF), new Status(Role.FOLLOWER, Optional.empty(), Ballot.BOTTOM, Ballot.BOTTOM, all, 0, 0, 0));
+        HealthMonitor.Facts facts =
+                new HealthMonitor.Facts(false, 0, Optional.empty(), "", Optional.empty(), Optional.empty(), List::of);
+
+        assertThat(monitor.judge(leaderless, facts).state()).isEqualTo(Health.State.NO_LEADER);
+
+        for (int i = 0; i < PeerReports.REACHABLE_TICKS; i++) {
+            monitor.tick(leaderless, 0);
+        }
+        assertThat(monitor.judge(leaderless, facts).state()).isEqualTo(Health.State.NO_QUORUM);
     }
 
     /** Reports stay fresh for seconds after their senders have closed, and a restarted node hears of the leader late. */
