@@ -48,6 +48,11 @@ public final class ApplyPace {
         return utilization() > BUSY_PART;
     }
 
+    /** True if they take so much time that their speed could explain a backlog, if verdicts have a long way to go. */
+    public boolean isNotable() {
+        return utilization() > BUSY_PART / 2;
+    }
+
     /** Returns the part of the recent time that the entries have taken. Long entries can lift it above 1 for a moment. */
     public double utilization() {
         return nanos * weight(clock.getAsLong()) / MEMORY_NANOS;

@@ -132,6 +132,16 @@ class LaggingLeaderTest {
         assertThat(sim.leader().orElseThrow()).isNotIn(slow);
     }
 
+    /** The leader spends most of its time waiting for the decisions of its verdicts, and still limits the cluster. */
+    @Tag("search")
+    @ParameterizedTest(name = "round trip {0} ms")
+    @ValueSource(ints = {140, 200})
+    void aSlowLeaderWithDistantVerdictsHandsOver(int roundTrip) {
+        start(new Shape(true, true, roundTrip));
+        cluster.host(leader).slowness = 5;
+        assertRecovers(load(8));
+    }
+
     @Tag("search")
     @ParameterizedTest(name = "stored: {0}, {1} times slower")
     @CsvSource({"true, 10", "false, 10", "true, 50", "false, 50"})
