@@ -86,7 +86,12 @@ final class LifeNeighbours {
         }
         life.majority.allServe();
         life.tell("the old majority " + SimMachines.places(others) + " returns");
-        return runBeside(old, true);
+        boolean wasGreeted = runBeside(old, true);
+        if (life.plan.has(Ingredient.RECOVERY) && !life.plan.has(Ingredient.AUTOPILOT)) {
+            life.majority.allServe();
+            life.changes.growFromOneNode(); // A single node leaves nothing to recover.
+        }
+        return wasGreeted;
     }
 
     /**
