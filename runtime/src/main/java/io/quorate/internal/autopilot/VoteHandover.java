@@ -72,15 +72,19 @@ final class VoteHandover {
     }
 
     private boolean isOver(EpochRun run) {
-        Configuration present = run.configuration();
         if (attempt.isPresent()) {
             if (run.isSettled() && !watch.isCandidate(attempt.get().successor)) {
                 attempt.get().change.cancel();
             }
             return false;
-        } else if (!run.isSettled() && now > 1) {
-            return false; // Several voters may close together, and each change needs the others.
         }
+        // Several voters may close together, and each change needs the others.
+        return (run.isSettled() || now == 1) && advance(run);
+    }
+
+    /** Asks for the next change if one is due. Returns true if the vote is safe, or no standby can take it. */
+    private boolean advance(EpochRun run) {
+        Configuration present = run.configuration();
         Situation situation = watch.situation(present, self);
         Optional<Node> voter = situation.voters().stream()
                 .filter(one -> one.id().equals(holder))
