@@ -1,6 +1,7 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.NodeId;
+import io.quorate.testkit.model.CoreWatch;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,6 +97,10 @@ public final class SimDirectories {
      */
     public void loseData() {
         cluster.world.losesData();
+        cluster.world
+                .protocols
+                .values()
+                .forEach(factory -> CoreWatch.of(factory).end());
     }
 
     /**

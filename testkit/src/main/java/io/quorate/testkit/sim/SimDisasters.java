@@ -6,7 +6,6 @@ import io.quorate.internal.recovery.RestoredDirectory;
 import io.quorate.internal.recovery.SurvivingDirectory;
 import io.quorate.spi.support.Randomness;
 import io.quorate.spi.wire.WireOutput;
-import io.quorate.testkit.model.CoreWatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -160,10 +159,6 @@ public final class SimDisasters {
 
     private void stopAll() {
         cluster.directories().loseData();
-        cluster.world
-                .protocols
-                .values()
-                .forEach(factory -> CoreWatch.of(factory).end());
         cluster.names().forEach(cluster::crash);
     }
 
