@@ -54,13 +54,14 @@ class AutopilotTest {
     private Fleet fleet;
     private SimCluster cluster;
     private int commands;
+    private long seed = 1;
 
     private static ProtocolFactory factory(String protocol) {
         return protocol.equals("toy") ? new ToyFactory() : Quorate.with().protocol(protocol);
     }
 
     private void start(String protocol, int nodes, String... standbys) {
-        SimSetup setup = SimSetup.of(factory(protocol), 1)
+        SimSetup setup = SimSetup.of(factory(protocol), seed)
                 .withNodes(nodes)
                 .withLater(0, factory(protocol.equals("raft") ? "omnipaxos" : "raft"));
         fleet = new Fleet(setup, node -> files.getOrDefault(node, Fleet.settings(3, "", 1)));
@@ -338,7 +339,19 @@ class AutopilotTest {
         assertThat(with.get(1)).isLessThanOrEqualTo(without.get(1) * 102 / 100);
     }
 
+    /** Sums up several seeds, because the phases of the nodes' ticks change the wake-ups of one run by several per cent. */
     private List<Long> wakeUps(String protocol) {
+        long idle = 0;
+        long busy = 0;
+        for (seed = 1; seed <= 15; seed++) {
+            List<Long> one = wakeUpsOfOneRun(protocol);
+            idle += one.get(0);
+            busy += one.get(1);
+        }
+        return List.of(idle, busy);
+    }
+
+    private List<Long> wakeUpsOfOneRun(String protocol) {
         start(protocol, 3);
         cluster.runFor(5_000 - cluster.nowMillis()); // The same moment, although readiness may come later.
         long begin = cluster.traffic().wakeUps();
