@@ -11,7 +11,7 @@ import java.util.Arrays;
  * @param type the class of the items
  * @param item their format
  */
-record ArrayFormat(Class<?> type, ValueFormat item) implements PartsFormat, CompositeFormat {
+record ArrayFormat(Class<?> type, ValueFormat item) implements PartsFormat {
     @Override
     public void writeParts(Object array, WireOutput out, int level) {
         int below = ValueFormat.below(level);
@@ -36,17 +36,6 @@ record ArrayFormat(Class<?> type, ValueFormat item) implements PartsFormat, Comp
             Array.set(array, i, item.read(in, below));
         }
         return array;
-    }
-
-    @Override
-    public void visitParts(Object value, Visitor visitor) {
-        if (value instanceof Object[] items) {
-            for (Object one : items) {
-                if (!visitor.visit(item, one)) {
-                    return;
-                }
-            }
-        }
     }
 
     @Override

@@ -36,9 +36,6 @@ final class InitialBytes {
     /** False if the value may wrap an object that an earlier replica has changed. */
     private final boolean isPristine;
 
-    /** The fields of the initial value after its last encoding, which may have changed them. */
-    private ContentHash content;
-
     private boolean hasChanged;
     private volatile boolean isRemembered;
 
@@ -53,11 +50,6 @@ final class InitialBytes {
                 .findFirst()
                 .orElseGet(() -> encode(slot.first(), ValueFormat.MOST_BYTES));
         this.isPristine = ofField.isEmpty() || Arrays.equals(ofField.get(0).bytes, bytes);
-        this.content = readFields();
-    }
-
-    private ContentHash readFields() {
-        return new ContentHash(slot.format(), slot.items(slot.first()), false);
     }
 
     private byte[] encode(Object value, int maxBytes) {
@@ -94,15 +86,7 @@ final class InitialBytes {
     /** True if the field has changed in an empty state that no command was applied to. */
     boolean hasChangedInEmptyState() {
         hasChanged = hasChanged || !matches(slot.first());
-        if (!hasChanged) {
-            content = readFields();
-        }
         return hasChanged;
-    }
-
-    /** Answers the same question without the application's code, and can therefore miss a change or take a cache for one. */
-    boolean seemsChangedInEmptyState() {
-        return isRemembered || content.differsFrom(slot.items(slot.first()));
     }
 
     private void remember() {

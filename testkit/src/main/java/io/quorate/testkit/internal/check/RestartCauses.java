@@ -24,19 +24,9 @@ final class RestartCauses {
         if (isUnsupported && !unmodifiable.isEmpty()) {
             return unmodifiable;
         }
-        String causes = running.mistake()
-                .map(found -> "\n" + found.text())
-                .orElseGet(() -> shared(running) + changed(running, restarted));
+        String causes =
+                running.mistake().map(found -> "\n" + found.text()).orElseGet(() -> changed(running, restarted));
         return causes.isEmpty() ? UNKNOWN + unmodifiable : causes;
-    }
-
-    private static String shared(MachineCopy<?> running) {
-        return running.application.surveyEverything().stream()
-                .map(places -> "\nOne object is " + (places.size() == 1 ? "twice in " : "in both ")
-                        + String.join(" and ", places)
-                        + ". A snapshot turns it into two objects. If commands change it or compare it by identity, give each place"
-                        + " its own copy, or keep it in one place and only its key in the other.")
-                .collect(Collectors.joining());
     }
 
     /** Returns a line for each field that the restart has changed. */
