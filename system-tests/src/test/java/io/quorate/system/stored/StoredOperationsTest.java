@@ -1,6 +1,7 @@
 package io.quorate.system.stored;
 
 import static io.quorate.system.stored.BankFiles.PATIENCE;
+import static io.quorate.system.stored.Operator.quorate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -15,19 +16,15 @@ import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.StateMachine;
 import io.quorate.benchmarks.stored.Database;
 import io.quorate.benchmarks.stored.Table;
-import io.quorate.cli.Main;
 import io.quorate.coordination.Coordination;
 import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -258,16 +255,5 @@ class StoredOperationsTest {
     private static void assertRefused(Database database, Config config, String cause, String advice) {
         assertThatThrownBy(() -> Quorate.start(config, Bank.machine(database)).close())
                 .hasMessageContainingAll(STATE, cause, advice);
-    }
-
-    /** Runs a command for operators, which must succeed. */
-    private static void quorate(Object... words) {
-        StringWriter text = new StringWriter();
-        PrintWriter writer = new PrintWriter(text);
-        int exitCode = Main.commandLine()
-                .setOut(writer)
-                .setErr(writer)
-                .execute(Stream.of(words).map(Object::toString).toArray(String[]::new));
-        assertThat(exitCode).as("%s", text).isZero();
     }
 }

@@ -85,6 +85,7 @@ public final class SimDisasters {
      */
     public void restore(Path file, String name) {
         stopAll();
+        cluster.name = name;
         Randomness random = Randomness.of(cluster.world.setup.seed(), "restore " + cluster.nowMillis());
         for (String node : cluster.names()) {
             SimNode next = cluster.node(node).inCluster(name);
