@@ -9,9 +9,13 @@ import io.quorate.testkit.sim.LifeSearch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Users that compete for one lock in a {@link LifeSearch}. It never has two holders, and its fencing numbers rise. */
+/**
+ * Users that compete for one lock in a {@link LifeSearch}. It never has two holders, and its fencing numbers rise. They also rotate the
+ * {@link SharedLists}, which must never fail.
+ */
 final class LeaseUsers implements LifeSearch.Part {
     private static final Duration LEASE = Duration.ofSeconds(2);
     /** Some holders need several renewals. */
@@ -19,19 +23,32 @@ final class LeaseUsers implements LifeSearch.Part {
 
     private final List<Lease> granted = new ArrayList<>();
     private long highest;
+    private Optional<Throwable> failedRotation = Optional.empty();
 
     @Override
     public StateMachine<?> machine() {
-        return Coordination.MACHINE;
+        return SharedLists.MACHINE;
     }
 
     @Override
     public Runnable start(Client<?> client) {
-        return new User(Coordination.of(client).lock("the lock"));
+        Client<SharedLists> lists = client.part(SharedLists.MACHINE);
+        User user = new User(Coordination.of(lists).lock("the lock"));
+        return () -> {
+            user.run();
+            var unused = lists.propose(new SharedLists.Rotate()).whenComplete((outcome, failure) -> {
+                if (failure != null) {
+                    failedRotation = Optional.of(failure);
+                }
+            });
+        };
     }
 
     @Override
     public void check() {
+        if (failedRotation.isPresent()) {
+            throw new IllegalStateException("a command has failed: " + failedRotation.get(), failedRotation.get());
+        }
         granted.removeIf(lease -> !lease.held());
         List<Long> numbers = granted.stream().map(Lease::number).toList();
         if (numbers.size() > 1) {

@@ -24,7 +24,7 @@ final class UserProcess<S> implements VirtualProcess<S> {
         this.isAlive = isAlive;
     }
 
-    /** Returns a client that a library can also ask for the threads and the clock of its process. */
+    /** Returns a client that a library can also ask for the threads and the clock of its process, directly or through a part. */
     static Client<?> offeredBy(Client<?> client, SimCluster cluster, LongSupplier identities, BooleanSupplier isAlive) {
         VirtualProcess.Source source = new VirtualProcess.Source() {
             @Override
@@ -35,8 +35,11 @@ final class UserProcess<S> implements VirtualProcess<S> {
         return (Client<?>) Proxy.newProxyInstance(
                 Client.class.getClassLoader(),
                 new Class<?>[] {Client.class, VirtualProcess.Source.class},
-                (proxy, method, arguments) ->
-                        method.invoke(method.getDeclaringClass().isInstance(source) ? source : client, arguments));
+                (proxy, method, arguments) -> {
+                    Object result =
+                            method.invoke(method.getDeclaringClass().isInstance(source) ? source : client, arguments);
+                    return result instanceof Client<?> part ? offeredBy(part, cluster, identities, isAlive) : result;
+                });
     }
 
     /** Runs a task periodically, until it returns false. */
