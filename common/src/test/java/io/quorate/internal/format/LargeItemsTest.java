@@ -160,7 +160,7 @@ class LargeItemsTest {
     }
 
     private static Frozen asPart(Frozen part) {
-        return new WholeState(new TreeMap<>(Map.of(1, part)), out -> {}, false);
+        return new WholeState(new TreeMap<>(Map.of(1, part)), out -> {}, false, false);
     }
 
     private static byte[] bytesOf(Frozen view) throws IOException {
