@@ -260,7 +260,15 @@ class StateMachineCheckTest {
         isFound(hotel -> Map.copyOf(hotel.guests), "is a part of the state: {1=[ann]}");
         isFound(hotel -> hotel.rooms.values().stream(), "is a part of the state");
         isFound(hotel -> hotel, "is a part of the state");
-        isFound(new Hotel.GetGuests("1"), "The result of GetGuests[room=1]", "is a part of the state: [ann, eve]");
+    }
+
+    @Test
+    void aResultMayBeACollectionOfTheState() {
+        List<Command<Hotel, ?>> commands = new ArrayList<>(COMMANDS);
+        commands.add(1, new Hotel.GetGuests("1"));
+
+        assertThat(StateMachineCheck.run(Hotel.MACHINE.command(9, Hotel.GetGuests.class), commands))
+                .isNotEmpty();
     }
 
     /** A command whose effect depends on the version, and one that only the second version has. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Records with lists, which commands copy, filter and return. In the given order, no mistake has an effect. */
+/** Records with lists, which commands copy, filter and return. */
 final class Carts {
     record Cart(List<String> items) {}
 
@@ -19,11 +19,8 @@ final class Carts {
         ADD,
         CLOSE,
         COPY_SHALLOWLY,
-        COPY_DEEPLY,
         PRUNE_WITH_TO_LIST,
-        PRUNE_INTO_ARRAY_LIST,
-        RETURN_THE_CART,
-        RETURN_A_COPY
+        RETURN_THE_CART
     }
 
     /** Throws on every replica while no cart is open. */
@@ -36,17 +33,11 @@ final class Carts {
                 case ADD -> cart.items.add("tea");
                 case CLOSE -> shop.carts.clear();
                 case COPY_SHALLOWLY -> shop.carts.put("saved", new Cart(cart.items));
-                case COPY_DEEPLY -> shop.carts.put("saved", new Cart(new ArrayList<>(cart.items)));
                 case PRUNE_WITH_TO_LIST ->
                     shop.carts.put(
                             "secret", new Cart(cart.items.stream().limit(5).toList()));
-                case PRUNE_INTO_ARRAY_LIST ->
-                    shop.carts.put(
-                            "secret",
-                            new Cart(
-                                    new ArrayList<>(cart.items.stream().limit(5).toList())));
                 default -> {
-                    return step == Step.RETURN_THE_CART ? cart : new Cart(List.copyOf(cart.items));
+                    return cart;
                 }
             }
             return null;

@@ -43,7 +43,6 @@ class CheckWarningsTest {
         final ArrayList<Guests> atTheDoor = new ArrayList<>();
     }
 
-    /** Repairs both places, so that one event shows no difference. */
     record Invite(String name) implements Command<Hall, Void> {
         @Override
         public Void apply(Hall hall, Context context) {
@@ -69,19 +68,11 @@ class CheckWarningsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void theCheckRepeatsANodesWarningOfASharedObject(boolean opensFirst) {
+    void aSharedObjectThatCommandsChangeGetsNoWarning(boolean opensFirst) {
         List<Command<Hall, ?>> commands = new ArrayList<>(List.of(new Invite("ann")));
         commands.add(opensFirst ? 0 : 1, new Open("ball"));
 
-        assertThat(warnings(HALL, commands))
-                .singleElement()
-                .asString()
-                .contains("field atTheDoor ", "field byEvent ", "two objects");
-    }
-
-    @Test
-    void aSharedObjectThatNoCommandChangesGetsNoWarning() {
-        assertThat(warnings(HALL, List.of(new Open("ball")))).isEmpty();
+        assertThat(warnings(HALL, commands)).isEmpty();
     }
 
     record Zone(String name) {}

@@ -51,14 +51,14 @@ class CorrectedStateTest {
     }
 
     @Test
-    void theOddNodeOutIsRightAndARetiredSecondPlaceRepairsTheOthers() {
+    void aSharedOrderSurvivesSnapshotsAndTheRetirementOfItsSecondPlace() {
         TestCluster<Book> cluster = TestCluster.of(
                 3, OrderBooks.of(OrderBooks.QueueOfOrders::new).machine().get());
         cluster.replica("n3").propose(new Place("a")).join().orThrow();
         cluster.restartFromSnapshot("n1");
         cluster.restartFromSnapshot("n2");
         cluster.replica("n3").propose(new Fill(3)).join().orThrow();
-        assertThat(openAmounts(cluster)).containsExactly(10, 10, 7);
+        assertThat(openAmounts(cluster)).containsExactly(7, 7, 7);
 
         StateMachine<Book> corrected =
                 OrderBooks.of(DerivedQueue::new).machine().get();

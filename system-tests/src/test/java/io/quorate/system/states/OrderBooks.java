@@ -42,20 +42,6 @@ final class OrderBooks {
         }
     }
 
-    static final class QueueOfIds extends Book {
-        final ArrayDeque<String> bids = new ArrayDeque<>();
-
-        @Override
-        void enqueue(String id) {
-            bids.add(id);
-        }
-
-        @Override
-        Order first() {
-            return byId.get(bids.remove());
-        }
-    }
-
     record Place(String id) implements Command<Book, Void> {
         @Override
         public Void apply(Book book, Context context) {

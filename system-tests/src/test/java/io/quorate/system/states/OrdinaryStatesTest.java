@@ -13,7 +13,6 @@ import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.system.states.Carts.Step;
 import io.quorate.system.states.JobQueues.Flaw;
 import io.quorate.testkit.StateMachineCheck;
-import io.quorate.testkit.TestCluster;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +20,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 
 /** Each wrong state is reported, and its corrected twin is not. The Kotlin application has the rows that need its compiler. */
@@ -39,11 +40,6 @@ class OrdinaryStatesTest {
 
     /** The wrong program, its twin, a pattern for the check's failure, and one for the node's warning. */
     enum Mistake {
-        ORDER_IN_QUEUE_AND_INDEX(
-                OrderBooks.of(OrderBooks.QueueOfOrders::new),
-                OrderBooks.of(OrderBooks.QueueOfIds::new),
-                "field bids .* field byId .* only its key .*: Place.id=secret., a restart from a snapshot, Fill.amount=3.$",
-                "field bids .* field byId .* only its key"),
         INDEX_NEVER_REBUILT(
                 Registries.of(Registries.NeverRebuilt::new),
                 Registries.of(Registries.Rebuilt::new),
@@ -68,7 +64,7 @@ class OrdinaryStatesTest {
                 JacksonBeans.in(Scopes.SINGLETON),
                 JacksonBeans.in(Scopes.NO_SCOPE),
                 "field profile .* create its own object.*: AddTag",
-                "field profile .* injected bean"),
+                NO_WARNING),
         PROPERTY_MISSING_FROM_JSON(
                 JacksonBeans.ignoringAProperty(),
                 JacksonBeans.in(Scopes.NO_SCOPE),
@@ -78,32 +74,17 @@ class OrdinaryStatesTest {
                 ProtobufValues.copying(false),
                 ProtobufValues.copying(true),
                 "field histories.* remove replacingValues.*: Put.*, Put",
-                "field histories .* remove replacingValues"),
+                NO_WARNING),
         LRU_CACHE_LOSES_ACCESS_ORDER(
                 LruCaches.saving(LinkedHashMap::new),
                 LruCaches.saving(entries -> entries),
                 "field sessions .* access order.*: Use.*a restart",
                 NO_WARNING),
-        SHALLOW_COPY(
-                Carts.with(Step.COPY_SHALLOWLY),
-                Carts.with(Step.COPY_DEEPLY),
-                "twice in field carts .* own copy.*: Do.step=OPEN., Do.step=COPY_SHALLOWLY., a restart from a snapshot, Do.step=ADD.$",
-                NO_WARNING),
-        UNMODIFIABLE_LIST(
-                Carts.with(Step.PRUNE_WITH_TO_LIST),
-                Carts.with(Step.PRUNE_INTO_ARRAY_LIST),
-                "field carts .* new ArrayList.*: Do.step=OPEN., Do.step=PRUNE_WITH_TO_LIST., a restart",
-                NO_WARNING),
-        RESULT_WRAPS_A_LIST_OF_THE_STATE(
-                Carts.with(Step.RETURN_THE_CART),
-                Carts.with(Step.RETURN_A_COPY),
-                "field carts.* Return a copy.*: Do.step=OPEN., Do.step=RETURN_THE_CART., Do.step=ADD.$",
-                NO_WARNING),
         NESTED_COMPARATOR(
                 JobQueues.with(Flaw.COMPARATOR),
                 JobQueues.with(Flaw.NONE),
-                "^A snapshot cannot .* field byTopic .* Comparable.*: Submit",
-                "field byTopic .* Comparable"),
+                "^A snapshot fails .* field byTopic .* Comparable.*: Submit",
+                NO_WARNING),
         ENUM_HASH_ORDER_BESIDE_A_MAPPING(
                 JobQueues.with(Flaw.HASH_MAP),
                 JobQueues.with(Flaw.NONE),
@@ -123,17 +104,12 @@ class OrdinaryStatesTest {
                 Allowlists.sharedDefault(),
                 Allowlists.own(),
                 "field policy .* create its own object.*: Allow",
-                "field policy .* static default"),
+                NO_WARNING),
         STATIC_FIELD(
                 Allowlists.inStaticField(),
                 Allowlists.own(),
                 "field NAMES.* Remove static.*: Allow.*, a restart .*, Enter",
-                NO_WARNING),
-        CAPTURED_VARIABLE(
-                Allowlists.captured(),
-                Allowlists.own(),
-                "field val.allowed .* as a field.*: Allow",
-                "field val.allowed .* as a field");
+                NO_WARNING);
 
         private final Program<?> wrong;
         private final Program<?> corrected;
@@ -211,32 +187,27 @@ class OrdinaryStatesTest {
         assertThat(warnings()).isEmpty();
     }
 
-    @Test
-    void aNodeAlsoExaminesItsParts() throws InterruptedException {
-        StateMachine<Carts> part = Carts.machine();
-        var carts = TestCluster.of(1, StateMachine.of(Registries.Rebuilt::new).with(100, part))
-                .replica("n1")
-                .part(part);
-        for (Step step : List.of(Step.OPEN, Step.COPY_SHALLOWLY, Step.ADD)) {
-            carts.propose(new Carts.Do(step)).join().orThrow();
-        }
+    static Stream<Program<?>> faithfulStates() {
+        return Stream.of(
+                OrderBooks.of(OrderBooks.QueueOfOrders::new),
+                Carts.with(Step.COPY_SHALLOWLY),
+                Carts.with(Step.PRUNE_WITH_TO_LIST),
+                Carts.with(Step.RETURN_THE_CART));
+    }
 
-        assertThat(warnings()).singleElement().asString().contains("twice in field carts");
+    @ParameterizedTest
+    @MethodSource("faithfulStates")
+    void sharedObjectsUnmodifiableListsAndResultsFromTheStatePassInSilence(Program<?> program)
+            throws InterruptedException {
+        program.check();
+        program.runOnNode();
+
+        assertThat(warnings()).isEmpty();
     }
 
     @Test
-    void aSnapshotThatWouldDropACollectionFailsAndTheLogKeepsIt() {
-        var cluster = TestCluster.of(1, Allowlists.captured().machine().get());
-        cluster.replica("n1").propose(new Allowlists.Allow("ann")).join().orThrow();
-
-        assertThatThrownBy(() -> cluster.replica("n1").snapshot().join()).hasMessageContaining("val$allowed");
-        cluster.replica("n1").propose(new Allowlists.Allow("bob")).join().orThrow();
-        cluster.restart("n1");
-        assertThat(cluster.replica("n1")
-                        .read(list -> List.copyOf(list.names()))
-                        .join()
-                        .orThrow())
-                .containsExactly("ann", "bob");
+    void aStateThatCapturesACollectionIsRefused() {
+        assertThatThrownBy(Allowlists.captured()::check).hasMessageContaining("allowed");
     }
 
     @Test

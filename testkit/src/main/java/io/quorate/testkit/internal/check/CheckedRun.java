@@ -26,9 +26,6 @@ final class CheckedRun<S> {
     /** A copy that loads a snapshot before each use. */
     final MachineCopy<S> restarted;
 
-    /** A node's warnings about this run that may be harmless. */
-    final Set<String> doubts;
-
     private final List<Entry> log = new ArrayList<>();
     /** The position of each given command in its list, by its index. */
     private final Map<Long, Integer> positions = new HashMap<>();
@@ -36,8 +33,6 @@ final class CheckedRun<S> {
     private final List<Effect> effects = new ArrayList<>();
 
     private final Consumer<Supplier<String>> observer;
-    private final boolean asksForDateTooEarly;
-    private final Optional<MachineCopy.Finding> mistake;
 
     /** Applies the commands, and fails if one of them or a snapshot throws. */
     CheckedRun(MachineCopy<S> restarted, CheckedHistory history, List<? extends Command<?, ?>> commands) {
@@ -54,17 +49,13 @@ final class CheckedRun<S> {
         this.machine = restarted.machine;
         this.restarted = restarted;
         try (MachineCopy<S> copy = new MachineCopy<>(machine)) {
-            copy.startSurvey();
             effects.add(guarded(copy, Entry.BEGINNING, () -> copy.begin(history.version())));
-            asksForDateTooEarly = copy.wasAskedTooEarly;
             history.before().forEach(position -> propose(copy, commands.get(position), position));
             if (history.version() < machine.version()) {
                 apply(copy, advance(copy), 0, Optional.empty());
             }
             history.after().forEach(position -> propose(copy, commands.get(position), position));
             fire(copy, Long.MAX_VALUE);
-            mistake = copy.mistake();
-            doubts = copy.doubts;
         }
     }
 
@@ -118,7 +109,7 @@ final class CheckedRun<S> {
             if (entry.index() > 0 && restarted.canReset()) {
                 new RestartCheck(this).check(new Sequence(upTo(entry.index()), List.of()));
             }
-            throw new AssertionError(e.explain(copy), e);
+            throw new AssertionError(e.getMessage(), e);
         } catch (RuntimeException e) {
             if (entry.command().isPresent()) {
                 throw new AssertionError(name(entry) + " throws " + e + advice(copy.version()), e);
@@ -169,15 +160,6 @@ final class CheckedRun<S> {
     /** Returns the version in which the run has begun. */
     int firstVersion() {
         return effect(0).version();
-    }
-
-    boolean asksForDateTooEarly() {
-        return asksForDateTooEarly;
-    }
-
-    /** Returns the first certain mistake of which a node would warn. */
-    Optional<MachineCopy.Finding> mistake() {
-        return mistake;
     }
 
     String checksum() {

@@ -2,21 +2,17 @@ package io.quorate.testkit.internal.check;
 
 import io.quorate.api.Command;
 import io.quorate.api.StateMachine;
-import io.quorate.internal.format.Application;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Finds commands that throw for {@link ExtremeValues}. */
 public final class ExtremesCheck {
     private ExtremesCheck() {}
 
     /** Implements {@code StateMachineCheck.extremes}. */
-    public static void run(StateMachine<?> machine, List<? extends Command<?, ?>> commands, Consumer<String> warnings) {
+    public static void run(StateMachine<?> machine, List<? extends Command<?, ?>> commands) {
         try (MachineCopy<?> restarted = new MachineCopy<>(machine)) {
-            if (apply(restarted, commands).asksForDateTooEarly()) {
-                warnings.accept(Application.NO_DATE_YET);
-            }
+            apply(restarted, commands);
             for (int i = 0; i < commands.size(); i++) {
                 for (Command<?, ?> extreme : ExtremeValues.of(commands.get(i), restarted.application.commands())) {
                     List<Command<?, ?>> changed = new ArrayList<>(commands);

@@ -90,7 +90,7 @@ final class HashOrderProbe {
         }
     }
 
-    private static boolean mayBeHashed(Object value) {
+    static boolean mayBeHashed(Object value) {
         boolean isOrdered = value instanceof SortedMap
                 || value instanceof SortedSet
                 || value instanceof LinkedHashMap

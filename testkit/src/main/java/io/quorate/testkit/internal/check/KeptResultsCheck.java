@@ -16,7 +16,10 @@ import java.util.function.Supplier;
 import java.util.stream.BaseStream;
 import java.util.stream.IntStream;
 
-/** Checks that later commands change no result or answer that a client may still use. */
+/**
+ * Checks that later commands change no result or answer that a client may still use. A replica cannot copy the answer of a read
+ * function, and does not copy a library's collection in a result.
+ */
 final class KeptResultsCheck<S> extends SequenceCheck {
     private static final String ADVICE =
             "\nLater commands change it while the client uses it. Return a copy, for instance List.copyOf(...).";

@@ -31,6 +31,10 @@ final class ObjectGraph {
         return value instanceof Collection || value instanceof Map;
     }
 
+    static boolean isStored(Field field) {
+        return !Modifier.isTransient(field.getModifiers()) && !field.isSynthetic();
+    }
+
     /** Returns the readable fields of a class and its superclasses, including static ones. */
     static Stream<Field> allFields(Class<?> type) {
         return Stream.<Class<?>>iterate(type, one -> one != null && !isOfJdk(one), Class::getSuperclass)

@@ -3,6 +3,7 @@ package io.quorate.testkit.internal.check;
 import io.quorate.api.Query;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.format.Application;
+import io.quorate.internal.format.EmptyState;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -19,8 +20,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Watches what all copies of a state share, and snapshots omit: static fields, and injected objects in transient fields. Comparing
- * copies cannot find data there, but an empty state gives it away when its answers change with the commands of another state.
+ * Watches what all copies of a state share: static fields and injected objects. Comparing copies cannot find data there, but an
+ * empty state gives it away when its fields or answers change with the commands of another state.
  */
 final class OutsideDataCheck<S> {
     private static final int MAX_LOOKS = 20;
@@ -34,6 +35,7 @@ final class OutsideDataCheck<S> {
     private final Set<Field> filled = new LinkedHashSet<>();
     private final List<String> steps = new ArrayList<>();
     private Optional<S> untouched = Optional.empty();
+    private Optional<EmptyState> stored = Optional.empty();
     private Optional<String> failure = Optional.empty();
 
     /** Takes the first look. Call this before any command runs. */
@@ -51,6 +53,7 @@ final class OutsideDataCheck<S> {
         S state = empty.ask(same -> same);
         S other = machine.empty();
         untouched = Optional.of(state);
+        stored = Optional.of(new EmptyState(machine));
         ObjectGraph.allFields(state.getClass())
                 .filter(field -> isOutside(field, state, other) && mayHoldData(ObjectGraph.read(field, state)))
                 .forEach(field -> initialContent.put(field, contentOf(field)));
@@ -92,6 +95,7 @@ final class OutsideDataCheck<S> {
 
     /** Looks again after one of the first commands, because a later one may remove the data again. */
     void afterCommand(Supplier<String> command) {
+        checkStoredFields(() -> "\nIt has changed after this command: " + command.get());
         if (initialContent.isEmpty() || steps.size() >= MAX_LOOKS || failure.isPresent()) {
             return;
         }
@@ -112,6 +116,32 @@ final class OutsideDataCheck<S> {
                 .findFirst()
                 .map(name -> "The answer of " + name + " comes from outside the state, so a restart changes it."
                         + causes() + "\nThis sequence shows it: " + String.join(", ", steps));
+    }
+
+    /** Fails if commands have changed an object with which a stored field begins. */
+    void checkStoredFields() {
+        checkStoredFields(() -> "");
+    }
+
+    private void checkStoredFields(Supplier<String> when) {
+        Optional<String> place = stored.flatMap(EmptyState::changedField);
+        if (place.isPresent()) {
+            stored = Optional.empty(); // A later look must not replace this failure.
+            throw new AssertionError("The " + place.get()
+                    + " is initialized with an object that all states in this process share, such as an injected bean or a"
+                    + " static default, and that object has changed. A failed command cannot be undone in it, and after a load"
+                    + " from a snapshot, commands change a copy instead. Let each state create its own object, and read it"
+                    + " through the replica." + when.get());
+        }
+    }
+
+    /** Fails if a new state begins with other values than the first one. */
+    void checkInitialValues() {
+        stored.flatMap(EmptyState::varyingField).ifPresent(place -> {
+            throw new AssertionError(
+                    "The " + place + " has another initial value in each new state, so replicas differ from the"
+                            + " beginning. Initialize it with a constant, and let a command set the value.");
+        });
     }
 
     /** Returns a line for each changed field. */

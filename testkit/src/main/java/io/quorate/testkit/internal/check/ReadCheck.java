@@ -2,6 +2,7 @@ package io.quorate.testkit.internal.check;
 
 import io.quorate.testkit.internal.check.MachineCopy.Effect;
 import io.quorate.testkit.internal.check.MachineCopy.Entry;
+import java.util.Map;
 import java.util.function.Function;
 
 /** Checks that a read changes nothing, returns no part of the state, and has the same answer after a restart. */
@@ -62,8 +63,12 @@ final class ReadCheck<S> {
             restarted.restart(effect);
             Object answer = restarted.application.ask(read);
             if (!restarted.state().equals(effect.state())) {
-                throw new AssertionError(name + " changes the state after " + run.name(entry) + "."
-                        + "\nThe other replicas would not have this change. Use a command instead.");
+                Map<String, String> changed = Texts.ofStoredFields(restarted);
+                restarted.restart(effect);
+                throw new AssertionError(
+                        name + " changes the state after " + run.name(entry)
+                                + Differences.namesOfFields(Texts.ofStoredFields(restarted), changed) + "."
+                                + "\nThe other replicas would not have this change. Use a command instead. In a map with access order, even get is a change.");
             }
             KeptResultsCheck.checkIsCopy(
                     restarted, () -> "The answer of " + name + " after " + run.name(entry), answer);

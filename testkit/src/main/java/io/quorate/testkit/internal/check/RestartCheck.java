@@ -1,13 +1,17 @@
 package io.quorate.testkit.internal.check;
 
+import io.quorate.testkit.internal.check.LoadedObjects.Split;
 import io.quorate.testkit.internal.check.MachineCopy.Effect;
 import io.quorate.testkit.internal.check.MachineCopy.Entry;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Checks that commands have the same effects on a replica that has restarted from a snapshot. */
 final class RestartCheck extends SequenceCheck {
     private static final String DIFFERS = " has another effect after a restart from a snapshot.";
+    private static final int MAX_WATCHED = 1_000;
 
     private final MachineCopy<?> restarted;
     private final Differences differences;
@@ -16,7 +20,6 @@ final class RestartCheck extends SequenceCheck {
         super(run, Optional.of("a restart from a snapshot"));
         restarted = run.restarted;
         differences = new Differences(restarted);
-        running.startSurvey();
     }
 
     /** Applies each of the given commands after a restart. This also works for a store. */
@@ -25,7 +28,6 @@ final class RestartCheck extends SequenceCheck {
         for (Entry entry : run.log()) {
             restarted.restart(run.effect(entry.index() - 1));
             Effect effect = applyAsExpected(run, entry);
-            KeptResultsCheck.checkIsCopy(restarted, () -> "The result of " + run.name(entry), restarted.result());
             Effect again = run.guarded(restarted, entry, () -> {
                 restarted.restart(effect);
                 return restarted.effect();
@@ -85,16 +87,36 @@ final class RestartCheck extends SequenceCheck {
                 Effect one = running.effect();
                 Effect other = restarted.effect();
                 if (!one.agreesWith(other)) {
-                    return Optional.of(name(entry)
-                            + DIFFERS
-                            + differences.between(entry, one, other, "")
-                            + causes(sequence, false));
+                    return Optional.of(
+                            name(entry) + DIFFERS + differences.between(entry, one, other, "") + causes(sequence));
                 }
             }
             return Optional.empty();
         } catch (SnapshotFailure e) {
-            return Optional.of(e.explain(running));
+            return Optional.of(e.getMessage());
         }
+    }
+
+    /** Returns a warning for each shared collection that one of the entries changes, and that a snapshot would have split. */
+    Set<String> splitsThatChange(List<Entry> entries, VisibleContent content) {
+        Set<String> warnings = new TreeSet<>();
+        for (int i = 1; i < entries.size() && restartAfter(entries.subList(0, i)); i++) {
+            List<Split> splits = new LoadedObjects(running, restarted)
+                    .splits.stream()
+                            .filter(split -> LoadedObjects.isContainer(split.object()))
+                            .limit(MAX_WATCHED)
+                            .toList();
+            List<String> before =
+                    splits.stream().map(split -> content.of(split.object())).toList();
+            running.attempt(entries.get(i));
+            for (int k = 0; k < splits.size(); k++) {
+                if (!content.of(splits.get(k).object()).equals(before.get(k))) {
+                    warnings.add("commands change a shared collection or array. "
+                            + splits.get(k).text());
+                }
+            }
+        }
+        return warnings;
     }
 
     private boolean restartAfter(List<Entry> entries) {
@@ -110,11 +132,11 @@ final class RestartCheck extends SequenceCheck {
         Throwable thrown = without.or(() -> with).orElseThrow();
         return name(entry) + DIFFERS + "\nIt throws " + thrown + ", but only on the replica that has "
                 + (with.isPresent() ? "restarted." : "not restarted.")
-                + causes(sequence, thrown instanceof UnsupportedOperationException);
+                + causes(sequence);
     }
 
-    private String causes(Sequence sequence, boolean isUnsupported) {
+    private String causes(Sequence sequence) {
         restartAfter(sequence.before());
-        return RestartCauses.of(running, restarted, isUnsupported);
+        return RestartCauses.of(running, restarted);
     }
 }

@@ -1,9 +1,9 @@
 package io.quorate.testkit.internal.check;
 
-import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -14,6 +14,14 @@ final class Texts {
     static final int SHOWN = 100;
 
     private static final int MAX_DEPTH = 12;
+
+    private final Deque<Object> path = new ArrayDeque<>();
+
+    /** The objects that refer to others of their class, or are referred to. Each is shown only once. */
+    private final IdentityHashMap<Object, Integer> numbers = new IdentityHashMap<>();
+
+    private final Deque<Object> postponed = new ArrayDeque<>();
+    private int links;
 
     private Texts() {}
 
@@ -28,36 +36,67 @@ final class Texts {
         return (from > 0 ? "..." : "") + text.substring(from, to) + (to < text.length() ? "..." : "");
     }
 
-    /** Returns a text with the fields of objects, because their own text may lack some, or show only their identity. */
+    /**
+     * Returns a text with the fields of objects, because their own text may lack some, or show only their identity. An object within
+     * one of its own class appears as a number and follows at the end, so cycles and long chains give a text of linear size.
+     */
     static String deep(Object value) {
-        return deep(value, new ArrayDeque<>());
+        Texts texts = new Texts();
+        StringBuilder text = new StringBuilder(texts.describe(value));
+        while (!texts.postponed.isEmpty()) {
+            Object next = texts.postponed.remove();
+            text.append(", #").append(texts.numbers.get(next)).append('=').append(texts.expand(next));
+        }
+        return text.toString();
     }
 
-    private static String deep(Object value, Deque<Object> path) {
+    private String describe(Object value) {
         if (value == null || value instanceof Enum) {
             return of(value);
-        } else if (path.size() > MAX_DEPTH || path.stream().anyMatch(outer -> outer == value)) {
-            return "...";
+        } else if (!numbers.containsKey(value) && isLink(value)) {
+            numbers.put(value, numbers.size() + 1);
+            postponed.add(value);
         }
+        if (numbers.containsKey(value)) {
+            links++;
+            return "#" + numbers.get(value);
+        }
+        int linksBefore = links;
+        String text = path.size() > MAX_DEPTH ? "..." : expand(value);
+        if (links > linksBefore && hasIdentity(value)) {
+            return "#" + numbers.computeIfAbsent(value, any -> numbers.size() + 1) + "=" + text;
+        }
+        return text;
+    }
+
+    private boolean isLink(Object value) {
+        return hasIdentity(value) && path.stream().anyMatch(outer -> outer.getClass() == value.getClass());
+    }
+
+    private static boolean hasIdentity(Object value) {
+        return !(value instanceof Record || value instanceof Object[] || ObjectGraph.isOfJdk(value.getClass()));
+    }
+
+    private String expand(Object value) {
         path.push(value);
         String text = ObjectGraph.items(value)
-                .map(items -> items.stream().map(item -> deep(item, path)).collect(Collectors.joining(", ")))
+                .map(items -> items.stream().map(this::describe).collect(Collectors.joining(", ")))
                 .map(items -> value instanceof Map ? "{" + items + "}" : "[" + items + "]")
-                .orElseGet(() -> ofObject(value, path));
+                .orElseGet(() -> ofObject(value));
         path.pop();
         return text;
     }
 
-    private static String ofObject(Object value, Deque<Object> path) {
+    private String ofObject(Object value) {
         Class<?> type = value.getClass();
         if (value instanceof Map.Entry<?, ?> entry) {
-            return deep(entry.getKey(), path) + "=" + deep(entry.getValue(), path);
+            return describe(entry.getKey()) + "=" + describe(entry.getValue());
         } else if (ObjectGraph.isOfJdk(type) || isOfFramework(type)) {
             return of(value).replace("@" + Integer.toHexString(System.identityHashCode(value)), "");
         }
         return ObjectGraph.instanceFields(type).stream()
-                .filter(field -> !field.isSynthetic() && !Modifier.isTransient(field.getModifiers()))
-                .map(field -> field.getName() + "=" + deep(ObjectGraph.read(field, value), path))
+                .filter(ObjectGraph::isStored)
+                .map(field -> field.getName() + "=" + describe(ObjectGraph.read(field, value)))
                 .collect(Collectors.joining(", ", type.getSimpleName() + "[", "]"));
     }
 
@@ -75,7 +114,7 @@ final class Texts {
     static Map<String, String> ofStoredFields(MachineCopy<?> copy) {
         Map<String, String> texts = new TreeMap<>();
         copy.fields().forEach((field, value) -> {
-            if (!Modifier.isTransient(field.getModifiers()) && !field.isSynthetic()) {
+            if (ObjectGraph.isStored(field)) {
                 texts.put(field.getName(), deep(value));
             }
         });

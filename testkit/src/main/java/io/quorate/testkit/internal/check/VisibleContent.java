@@ -26,6 +26,10 @@ import java.util.stream.Stream;
  */
 final class VisibleContent {
     private static final int MAX_DEPTH = 12;
+
+    /** Beyond this size, a collection behind a reference between two objects is only counted. Each of its items may lead back to it. */
+    private static final int MAX_DISTANT_ITEMS = 100;
+
     private static final List<Class<?>> PLAIN_VALUES = List.of(
             CharSequence.class,
             Number.class,
@@ -78,6 +82,13 @@ final class VisibleContent {
     }
 
     private String ofItems(Collection<?> items, Deque<Class<?>> path) {
+        if (items.size() > MAX_DISTANT_ITEMS
+                && path.stream()
+                                .filter(type -> !ObjectGraph.isOfJdk(type) && !type.isRecord() && !type.isArray())
+                                .count()
+                        > 1) {
+            return items.size() + " items";
+        }
         Stream<String> texts = items.stream().map(item -> text(item, path)).filter(text -> !text.isEmpty());
         return (items instanceof List || items instanceof Deque ? texts : texts.sorted())
                 .toList()
@@ -99,9 +110,7 @@ final class VisibleContent {
     private Map<String, UnaryOperator<Object>> propertiesOf(Class<?> type) {
         Map<String, UnaryOperator<Object>> found = new TreeMap<>();
         for (Field field : ObjectGraph.instanceFields(type)) {
-            if (!field.isSynthetic()
-                    && !Modifier.isTransient(field.getModifiers())
-                    && isOfApplication(field.getDeclaringClass())) {
+            if (ObjectGraph.isStored(field) && isOfApplication(field.getDeclaringClass())) {
                 reader(field).ifPresent(reader -> found.put(field.getName(), reader));
             }
         }
