@@ -142,6 +142,7 @@ class QuorateTest extends ConfCase {
     private static final class Remembering implements LogStorage {
         private final SnapshotStore snapshots = new FakeSnapshots();
         private final Map<Cell, byte[]> cells = new EnumMap<>(Cell.class);
+        private Optional<byte[]> types = Optional.empty();
 
         @Override
         public Recovery recover() {
@@ -156,6 +157,17 @@ class QuorateTest extends ConfCase {
         @Override
         public EntryBlock read(long from, long to, int maxBytes) {
             throw new AssertionError("there are no entries");
+        }
+
+        @Override
+        public Optional<byte[]> readTypes() {
+            return types;
+        }
+
+        @Override
+        public boolean writeTypes(byte[] content) {
+            types = Optional.of(content);
+            return true;
         }
 
         @Override

@@ -20,6 +20,17 @@ public final class ShapeDoubts {
         return of(stored, release, stored::hadLast);
     }
 
+    /** Describes the fields whose values differ between two empty states of one process. */
+    public static List<String> ofVaryingFields(Shape release) {
+        return release.elements().stream()
+                .filter(one -> one.kind() == Kind.INITIAL && one.name().equals(Element.VARYING))
+                .map(
+                        one -> one.title() + " has a different initial " + (one.isOrder() ? "order" : "value")
+                                + " in each empty state, so replicas would differ. Initialize it with a constant, and let a command"
+                                + " set the real value. If a node then reports that the initial value has changed, accept that edit")
+                .toList();
+    }
+
     private static List<String> of(Shape stored, Shape release, Predicate<Element> reportsMissing) {
         List<String> doubts = new ArrayList<>();
         for (Element now : release.elements()) {

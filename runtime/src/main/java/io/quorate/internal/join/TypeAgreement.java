@@ -15,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -36,7 +35,7 @@ public final class TypeAgreement {
     private final boolean isProven;
 
     private final int mostBytes;
-    private final BiConsumer<byte[], Consumer<Boolean>> store;
+    private final Consumer<byte[]> store;
     private final Consumer<Throwable> halt;
     /** The last message of each node, because most messages are repeated. */
     private final Map<NodeId, Types> heard = new TreeMap<>();
@@ -62,14 +61,10 @@ public final class TypeAgreement {
      * Creates the agreement of a release that fits its own directory.
      *
      * @param mostBytes the limit for the texts in a message
-     * @param store writes a shape to the storage, and tells if it was kept
+     * @param store writes a shape to the storage
      */
     public TypeAgreement(
-            NodeId self,
-            RememberedTypes types,
-            int mostBytes,
-            BiConsumer<byte[], Consumer<Boolean>> store,
-            Consumer<Throwable> halt) {
+            NodeId self, RememberedTypes types, int mostBytes, Consumer<byte[]> store, Consumer<Throwable> halt) {
         this.self = self;
         this.release = types.release();
         this.isProven = types.stored().hasRun(release);
@@ -125,15 +120,7 @@ public final class TypeAgreement {
         String text = memory.text();
         if (!text.equals(storedText)) {
             storedText = text;
-            store.accept(text.getBytes(StandardCharsets.UTF_8), isKept -> {
-                if (!isKept) {
-                    warnings.warn(
-                            "storage",
-                            () -> self
-                                    + ": the storage does not implement LogStorage.writeTypes, so only running members"
-                                    + " can refuse a release that would misread the log");
-                }
-            });
+            store.accept(text.getBytes(StandardCharsets.UTF_8));
         }
     }
 

@@ -104,9 +104,10 @@ public record RecoveredState(
     /**
      * Makes this start durable. The replica must send no frame before that.
      *
-     * @throws StartException if the storage fails
+     * @throws StartException if the storage fails, or does not keep the application's types
      */
     public void writeStart(LogStorage storage) {
+        RememberedTypes.requireKept(storage);
         try {
             storage.write(LogWrite.of(Cell.IDENTITY, IdentityFormat.encode(identity)));
         } catch (IOException e) {

@@ -201,7 +201,7 @@ class LogWriterTest {
     @Test
     void aReadOfTheTypesFollowsTheirWaitingWrite() {
         writer.write(append(1, "a"), () -> {});
-        writer.writeTypes(new byte[] {7}, isKept -> {});
+        writer.writeTypes(new byte[] {7});
         CompletableFuture<Optional<byte[]>> read = writer.readTypes().toCompletableFuture();
         runDiskAndLoop(3);
         assertThat(read.getNow(Optional.empty())).contains(new byte[] {7});

@@ -1,7 +1,6 @@
 package io.quorate.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.api.EntryKind;
 import io.quorate.spi.EntryBlock;
@@ -502,8 +501,7 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
     }
 
     /**
-     * Each write of the types replaces all earlier bytes, is durable when it returns, and leaves the log unchanged. The
-     * test is skipped if {@link LogStorage#writeTypes} returns false.
+     * Each write of the types replaces all earlier bytes, is durable when it returns, and leaves the log unchanged.
      *
      * @throws Exception fails the test
      */
@@ -516,7 +514,9 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
             assertThat(storage.readTypes().map(types -> types.length))
                     .as("the length of the types of a new storage")
                     .isEmpty();
-            assumeTrue(storage.writeTypes(first.clone()), "the storage does not keep the application's types");
+            assertThat(storage.writeTypes(first.clone()))
+                    .as("the result of writeTypes, without which no replica starts")
+                    .isTrue();
             if (isInItsDirectory()) {
                 try (LogStorage copy = killed("first")) {
                     assertTypes(copy, first, "after a kill");

@@ -68,6 +68,7 @@ enum StorageFlaw {
     LEAVES_A_THREAD("aClosedStorageLeavesNoThreads"),
     ENCODES_ITS_PATH("aDirectoryMayHaveAnyName"),
     BELONGS_TO_ONE_THREAD("eachCallMayComeFromAnotherThread"),
+    KEEPS_NO_TYPES("theLastWrittenTypesAreDurableBesideTheLog"),
     OVERWRITES_TYPES_IN_PLACE("theLastWrittenTypesAreDurableBesideTheLog"),
     DELETES_OLDER_SNAPSHOTS("aSnapshotStaysUntilItIsDeleted"),
     CLEARS_THE_BUFFER("aBufferIsUsedFromItsPositionToItsLimit"),

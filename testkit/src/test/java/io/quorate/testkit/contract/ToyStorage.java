@@ -343,7 +343,9 @@ final class ToyStorage implements LogStorage {
 
     @Override
     public boolean writeTypes(byte[] types) throws IOException {
-        if (has(StorageFlaw.OVERWRITES_TYPES_IN_PLACE)) {
+        if (has(StorageFlaw.KEEPS_NO_TYPES)) {
+            return false;
+        } else if (has(StorageFlaw.OVERWRITES_TYPES_IN_PLACE)) {
             Files.write(directory.resolve("types"), types, StandardOpenOption.CREATE);
         } else {
             Path next = Files.write(
