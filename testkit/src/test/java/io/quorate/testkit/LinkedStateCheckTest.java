@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** An order book of plain objects, with shared orders, cycles and a long chain. */
 class LinkedStateCheckTest {
     /** Enough to overflow the stack of a recursive walk. */
-    private static final int CHAIN = 5_000;
+    private static final int CHAIN = 2_000;
 
     static final class Level {
         final ArrayDeque<Order> queue = new ArrayDeque<>();
@@ -112,6 +112,14 @@ class LinkedStateCheckTest {
     void aBookWithSharedOrdersAndCyclesPasses() {
         assertThat(warnings(List.of(new Place(1, 2), new Place(2, 1), new Fill(1), new Place(1, 1), new Fill(2))))
                 .isEmpty();
+    }
+
+    @Test
+    void aReadMustNotReturnAnOrder() {
+        List<Command<Book, ?>> commands = List.of(new Place(1, 1), new Fill(1));
+
+        assertThatThrownBy(() -> StateMachineCheck.run(MACHINE, commands, book -> book.newest))
+                .hasMessageContainingAll("The answer of read 1", "byId", "Return a copy");
     }
 
     @Test

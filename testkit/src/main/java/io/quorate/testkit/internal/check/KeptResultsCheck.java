@@ -41,11 +41,13 @@ final class KeptResultsCheck<S> extends SequenceCheck {
 
     private final Application<S> application;
     private final List<Function<? super S, ?>> reads;
+    private final VisibleContent visible;
 
-    KeptResultsCheck(CheckedRun<S> run, List<Function<? super S, ?>> reads) {
+    KeptResultsCheck(CheckedRun<S> run, List<Function<? super S, ?>> reads, VisibleContent visible) {
         super(run, reads.isEmpty() ? Optional.empty() : Optional.of("the reads"));
         this.application = running.application.part(run.machine);
         this.reads = reads;
+        this.visible = visible;
     }
 
     @Override
@@ -87,7 +89,8 @@ final class KeptResultsCheck<S> extends SequenceCheck {
     private Optional<Kept> keepAnswer(int position) {
         try {
             Object answer = application.ask(reads.get(position));
-            return Optional.of(new Kept(() -> "The answer of read " + (position + 1), () -> Texts.of(answer)));
+            return Optional.of(new Kept(
+                    () -> "The answer of read " + (position + 1), () -> Texts.of(answer) + visible.of(answer)));
         } catch (RuntimeException | AssertionError e) {
             return Optional.empty(); // The read may expect the given order.
         }

@@ -100,7 +100,9 @@ final class RestartCheck extends SequenceCheck {
     /** Returns a warning for each shared collection that one of the entries changes, and that a snapshot would have split. */
     Set<String> splitsThatChange(List<Entry> entries, VisibleContent content) {
         Set<String> warnings = new TreeSet<>();
-        for (int i = 1; i < entries.size() && restartAfter(entries.subList(0, i)); i++) {
+        replay(running, List.of());
+        for (Entry entry : entries) {
+            restarted.restart(running.effect());
             List<Split> splits = new LoadedObjects(running, restarted)
                     .splits.stream()
                             .filter(split -> LoadedObjects.isContainer(split.object()))
@@ -108,7 +110,9 @@ final class RestartCheck extends SequenceCheck {
                             .toList();
             List<String> before =
                     splits.stream().map(split -> content.of(split.object())).toList();
-            running.attempt(entries.get(i));
+            if (running.attempt(entry).isPresent()) {
+                break;
+            }
             for (int k = 0; k < splits.size(); k++) {
                 if (!content.of(splits.get(k).object()).equals(before.get(k))) {
                     warnings.add("commands change a shared collection or array. "
