@@ -14,6 +14,10 @@ import java.util.Optional;
  * enum, a {@code java.time} date or time, or an {@code Optional} of these. The manual lists each type's representation. A row's
  * type is one of these types for a single column, or a record whose components are the columns in order.
  *
+ * <p>SQLite cannot store NaN or half of a surrogate pair. Both are a mistake in a read, and in a command with
+ * {@code StateMachine.failingAlone}. Elsewhere they become {@code NULL} and {@code ?}, because one such input would otherwise
+ * stop all replicas; {@code StateMachineCheck.extremes} finds the commands that let them through.
+ *
  * <p>All methods block, and throw:
  *
  * <ul>

@@ -35,11 +35,28 @@ public final class ExtremesCheck {
         try {
             CheckedRun<?> run = apply(restarted, commands);
             restarted.restart(run.effect(run.log().size()));
+            if (run.machine.store().isPresent()) {
+                repeatOnTrial(run);
+            }
         } catch (AssertionError | RuntimeException | OutOfMemoryError | StackOverflowError e) {
             throw new AssertionError(
                     change + ", and applied twice. Then: " + (e instanceof AssertionError ? e.getMessage() : e)
                             + "\nIf the value is never valid, refuse it in the constructor of the record.",
                     e);
+        }
+    }
+
+    /** Finds the values that a store refuses on trial, and otherwise changes silently. */
+    private static void repeatOnTrial(CheckedRun<?> run) {
+        try (MachineCopy<?> copy = new MachineCopy<>(run.machine)) {
+            copy.begin(run.firstVersion());
+            copy.application.stored().orElseThrow().store().onTrial(true);
+            for (MachineCopy.Entry entry : run.log()) {
+                copy.attempt(entry).ifPresent(refusal -> {
+                    throw new AssertionError(
+                            run.name(entry) + " passes a value that the database cannot keep: " + refusal, refusal);
+                });
+            }
         }
     }
 }
