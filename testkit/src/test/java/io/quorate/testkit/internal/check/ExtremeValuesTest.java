@@ -7,6 +7,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.StateMachine;
 import io.quorate.testkit.StateMachineCheck;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +25,9 @@ class ExtremeValuesTest {
             .command(3, Initials.class)
             .command(4, Later.class)
             .command(5, Careful.class)
-            .value(6, Person.class);
+            .value(6, Person.class)
+            .command(7, Deposit.class)
+            .command(8, Print.class);
 
     record Add(long amount) implements Command<ExtremeValuesTest, Long> {
         Add {
@@ -44,6 +47,27 @@ class ExtremeValuesTest {
         @Override
         public Long apply(ExtremeValuesTest state, Context context) {
             return state.sum / among;
+        }
+    }
+
+    /** Moving the point refuses the largest exponent, but not every large one. */
+    record Deposit(BigDecimal amount) implements Command<ExtremeValuesTest, BigDecimal> {
+        Deposit {
+            if (amount.scaleByPowerOfTen(2).scale() > 0) {
+                throw new IllegalArgumentException("not whole cents");
+            }
+        }
+
+        @Override
+        public BigDecimal apply(ExtremeValuesTest state, Context context) {
+            return amount.add(BigDecimal.ONE);
+        }
+    }
+
+    record Print(BigDecimal amount) implements Command<ExtremeValuesTest, String> {
+        @Override
+        public String apply(ExtremeValuesTest state, Context context) {
+            return amount.toPlainString();
         }
     }
 
@@ -102,6 +126,16 @@ class ExtremeValuesTest {
                 new Initials(Map.of("red", List.of(new Person(Optional.of("Ann"))))),
                 "Person[name=Optional[]]",
                 "IndexOutOfBounds");
+    }
+
+    @Test
+    void aDecimalWithAHugeExponentIsTried() {
+        assertFinds(new Deposit(BigDecimal.TEN), "Deposit[amount=1E+999999999]", "ArithmeticException");
+    }
+
+    @Test
+    void aCommandThatWritesOutADecimalFailsBeforeItFillsTheHeap() {
+        assertFinds(new Print(BigDecimal.TEN), "Print[amount=1E+" + Integer.MAX_VALUE + "]");
     }
 
     @Test
