@@ -12,9 +12,6 @@ import java.lang.annotation.Target;
  * <p>The state's class and each superclass may have one such instance method, without parameters. A superclass's method runs
  * first. The method must not modify stored fields, and must build exactly what the commands would have built, including
  * collection order. If it throws after a load, the replica stops applying and answering until it is restarted.
- *
- * <p>If the state has a Kotlin delegate or a captured collection, the method may also run on a temporary copy, to check that it
- * rebuilds that data.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

@@ -30,7 +30,8 @@ public interface Command<S, R> {
      *
      * @param state the state to modify
      * @param context the command's index, time and timers, which are identical on all replicas
-     * @return the result for the proposing client, or null. It must not refer to anything that later commands modify
+     * @return the result for the proposing client, or null. It may contain the state's own objects, because local and
+     *     remote callers get a copy of everything mutable in it, as of the end of this command
      */
     R apply(S state, Context context);
 }

@@ -21,8 +21,10 @@ public interface Query<S, A> {
      * Computes the answer from the state. Keep this method quick: except for a {@link Report}, it runs on one replica's applier
      * thread and delays commands. An exception fails only this query's future.
      *
-     * @param state the state, which must not be modified
-     * @return the answer, or null. It must not refer to anything that later commands modify
+     * @param state the state, which must not be modified. That excludes {@code get} on a {@link java.util.LinkedHashMap} in
+     *     access order: a query that reorders such a field fails, and its change is undone
+     * @return the answer, or null. It may contain the state's own objects, because local and remote callers get a copy of
+     *     everything mutable in it
      */
     A ask(S state);
 }

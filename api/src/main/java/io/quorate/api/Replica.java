@@ -14,6 +14,10 @@ import java.util.function.Function;
  * replica closes or halts, all futures complete: pending commands and reads as {@link Outcome.Unknown} or
  * {@link Outcome.Dropped}.
  *
+ * <p>Callers share nothing mutable with the state. A command is encoded before {@link #propose propose} returns, and its result
+ * is copied, as is a query's answer. The copy delays later commands, unless the declared type has no mutable parts. Only the
+ * functions of {@link #read(Function) read} and {@link #await await} must make their own copies.
+ *
  * <p>Future callbacks and listeners run one at a time on the replica's threads. They may throw, block, and use or close the
  * replica. A blocked callback delays the later ones, so run longer work with the future's {@code Async} methods. Later
  * callbacks overtake a blocked one:
@@ -90,8 +94,9 @@ public interface Replica<S> extends Client<S> {
      * Runs a function on the state and returns its answer. The outcome is never {@link Outcome.Unknown}, because a read is
      * safe to retry.
      *
-     * @param question reads the state. It runs on the state machine's thread, so keep it quick. It must not modify the
-     *     state, or return anything that later commands modify
+     * @param question reads the state. It runs on the state machine's thread, so keep it quick. Like a {@link Query}, it
+     *     must not modify the state. Unlike a query's answer, its answer is not copied, so it must not contain the state's
+     *     collections or other mutable objects
      * @param consistency the required freshness
      * @param <A> the answer type
      * @return the answer; the future fails if the function throws

@@ -10,20 +10,29 @@ import java.util.concurrent.Executor;
 /**
  * Keeps the tasks of the applier's lane away from the state during a {@link Rewind}. So no read, commit or snapshot sees a
  * part of a command, or an earlier state. Only {@link ApplierTasks} uses the lane without this gate.
+ *
+ * <p>A read can spoil the state at any moment, when the lane may hold further entries already. So the gate can also <em>suspend</em> all
+ * tasks, including those of {@link ApplierTasks}, until the state is rebuilt.
  */
 public final class StateGate {
     private final Lanes real;
     private final Lanes gated;
 
-    /** Only the applier's lane uses these two. */
+    private final Executor ungated;
+
+    /** Only the applier's lane uses this field and the next three. */
     private final Queue<Runnable> waiting = new ArrayDeque<>();
 
+    private final Queue<Runnable> suspended = new ArrayDeque<>();
     private boolean isClosed;
+    private boolean isSuspended;
 
-    /** Creates an open gate. If no entry can fail alone, it is left out, and costs nothing. */
-    public StateGate(Lanes real, boolean isNeeded) {
+    /** Creates an open gate. If it can neither close nor suspend, it is left out, and costs nothing. */
+    public StateGate(Lanes real, boolean mayClose, boolean maySuspend) {
         this.real = real;
-        this.gated = isNeeded ? new Gated(real, task -> real.applier().execute(() -> pass(task))) : real;
+        this.gated =
+                mayClose || maySuspend ? new Gated(real, task -> real.applier().execute(() -> pass(task))) : real;
+        this.ungated = maySuspend ? task -> real.applier().execute(() -> runUnlessSuspended(task)) : real.applier();
     }
 
     /** Returns the lanes for all other parts of the replica. */
@@ -35,8 +44,23 @@ public final class StateGate {
         return real;
     }
 
+    /** Returns the applier's lane for tasks that pass a closed gate, but wait during a suspension. */
+    Executor ungated() {
+        return ungated;
+    }
+
+    private void runUnlessSuspended(Runnable task) {
+        if (isSuspended) {
+            suspended.add(task);
+        } else {
+            task.run();
+        }
+    }
+
     private void pass(Runnable task) {
-        if (isClosed) {
+        if (isSuspended) {
+            suspended.add(() -> pass(task));
+        } else if (isClosed) {
             waiting.add(task);
         } else {
             task.run();
@@ -51,7 +75,25 @@ public final class StateGate {
     void open() {
         isClosed = false;
         while (!waiting.isEmpty()) {
-            waiting.remove().run();
+            pass(waiting.remove());
+        }
+    }
+
+    /** True if the present task must leave the state alone, too. */
+    public boolean isSuspended() {
+        return isSuspended;
+    }
+
+    /** Holds all further tasks back. This happens at most once. */
+    void suspend() {
+        isSuspended = true;
+    }
+
+    /** Runs the suspended tasks, in their order. */
+    void resume() {
+        isSuspended = false;
+        while (!suspended.isEmpty()) {
+            suspended.remove().run();
         }
     }
 

@@ -20,7 +20,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,8 +127,8 @@ class CapturedViewsTest {
 
     @ParameterizedTest
     @MethodSource("ownCollections")
-    void noKindOfCollectionIsDroppedBesideAnUnrelatedHook(Supplier<Collection<Title>> kind) {
-        TestCluster<Shelf> cluster = withOneTitle(() -> {
+    void anEmptyCollectionOfAnyKindPreventsTheStart(Supplier<Collection<Title>> kind) {
+        assertIsRefused("val$own", () -> {
             Collection<Title> own = kind.get();
             return new Shelf(new TreeMap<>()) {
                 @AfterLoad
@@ -146,20 +145,91 @@ class CapturedViewsTest {
                 }
             };
         });
-
-        assertThatThrownBy(() -> cluster.replica("n1").snapshot().join()).hasMessageContaining("val$own");
     }
 
     @Test
-    void aListThatAHookRebuildsSurvivesASnapshot() {
-        assertSurvives(() -> rebuiltWith(title -> title));
+    void aHookIsNotTrustedToRebuildACapturedList() {
+        assertIsRefused("val$listed", () -> {
+            List<Title> listed = new ArrayList<>();
+            return new Shelf(new TreeMap<>()) {
+                @AfterLoad
+                void rebuild() {
+                    listed.addAll(byKey.values());
+                }
+
+                @Override
+                Collection<Title> titles() {
+                    return listed;
+                }
+            };
+        });
+    }
+
+    static Stream<Supplier<Collection<Title>>> collectionsWithoutOwnData() {
+        List<Title> eventsOfTheTest = new ArrayList<>();
+        return Stream.of(
+                () -> eventsOfTheTest,
+                () -> Stream.<Title>empty().toList(),
+                () -> Collections.unmodifiableList(new ArrayList<>()),
+                () -> new TreeSet<>(Comparator.comparing(Title::encode)).tailSet(new Title("A")),
+                () -> new ArrayList<>(List.of(new Title("a constant"))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("collectionsWithoutOwnData")
+    void aCollectionThatHoldsNoDataOfTheStateIsAllowed(Supplier<Collection<Title>> kind) {
+        TestCluster<Shelf> cluster = withOneTitle(() -> {
+            Collection<Title> captured = kind.get();
+            return new Shelf(new TreeMap<>()) {
+                @Override
+                Collection<Title> titles() {
+                    return captured;
+                }
+            };
+        });
+
+        cluster.restartFromSnapshot("n1");
+        cluster.restartFromSnapshot("n1");
+
+        assertThat(cluster.replica("n1")
+                        .read(shelf -> shelf.byKey.size())
+                        .join()
+                        .orThrow())
+                .isOne();
+    }
+
+    /** The cure for a captured list. */
+    static final class ListedShelf extends Shelf {
+        final List<Title> listed = new ArrayList<>();
+
+        ListedShelf() {
+            super(new TreeMap<>());
+        }
+
+        @Override
+        void put(String text) {
+            listed.add(new Title(text));
+        }
+
+        @Override
+        Collection<Title> titles() {
+            return listed;
+        }
     }
 
     @Test
-    void aHookThatRebuildsOtherValuesIsNotTrusted() {
-        TestCluster<Shelf> cluster = withOneTitle(() -> rebuiltWith(title -> new Title("untitled")));
-
+    void theLogKeepsTheItemsOfACapturedListUntilItIsAField() {
+        TestCluster<Shelf> cluster = withOneTitle(() -> capturing(List.of(new Title("Preface"))));
         assertThatThrownBy(() -> cluster.replica("n1").snapshot().join()).hasMessageContaining("val$listed");
+        cluster.stop("n1");
+        assertThatThrownBy(() -> cluster.restart("n1", machine(() -> capturing(List.of()))))
+                .hasStackTraceContaining("val$listed");
+
+        cluster.restart("n1", machine(ListedShelf::new));
+        cluster.restartFromSnapshot("n1");
+
+        var titles = cluster.replica("n1").read(shelf -> List.copyOf(shelf.titles()));
+        assertThat(titles.join().orThrow()).map(Title::encode).containsExactly("Emma");
     }
 
     @Test
@@ -187,25 +257,12 @@ class CapturedViewsTest {
         assertThatThrownBy(() -> cluster.replica("n1").snapshot().join()).hasMessageContaining("val$known");
     }
 
-    @Test
-    void aMappingThatThrowsDoesNotHideTheAdvice() {
-        TestCluster<Shelf> cluster = withOneTitle(() -> rebuiltWith(title -> new Title(null)));
-
-        assertThatThrownBy(() -> cluster.replica("n1").snapshot().join()).hasMessageContaining("val$listed");
-    }
-
-    private static Shelf rebuiltWith(UnaryOperator<Title> rebuilding) {
-        List<Title> listed = new ArrayList<>();
+    private static Shelf capturing(List<Title> first) {
+        List<Title> listed = new ArrayList<>(first);
         return new Shelf(new TreeMap<>()) {
-            @AfterLoad
-            void rebuild() {
-                byKey.values().stream().map(rebuilding).forEach(listed::add);
-            }
-
             @Override
             void put(String text) {
-                super.put(text);
-                listed.add(byKey.get(text));
+                listed.add(new Title(text));
             }
 
             @Override
@@ -213,6 +270,12 @@ class CapturedViewsTest {
                 return listed;
             }
         };
+    }
+
+    private static void assertIsRefused(String field, Supplier<Shelf> empty) {
+        assertThatThrownBy(() -> TestCluster.of(1, machine(empty)))
+                .hasStackTraceContaining(field)
+                .hasStackTraceContaining("Declare the collection as a field of the state");
     }
 
     private static void assertSurvives(Supplier<Shelf> empty) {
