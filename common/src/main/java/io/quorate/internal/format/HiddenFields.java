@@ -33,26 +33,25 @@ final class HiddenFields {
                 .toList();
         for (Field field : fieldsOf(state).filter(HiddenFields::isHidden).toList()) {
             Object value = Reflection.get(field, state);
-            boolean isShared = value == Reflection.get(field, second);
-            if (value == null || isAmong(value, declared) || (isShared && !isDelegate(field))) {
-                continue;
-            }
-            if (!(value instanceof Collection || value instanceof Map)) {
-                if (isDelegate(field) && !isShared && hasOwnData(value, declared)) {
+            if (value != null && !isAmong(value, declared) && mayHoldData(field, value, second, declared)) {
+                if (isCollection(value) && !Groups.items(value).isEmpty()) {
+                    constants.add(field);
+                } else {
                     problems.add(advice(field));
                 }
-            } else if (hasOwnItems(value)) {
-                addCollection(field, value, problems);
             }
         }
     }
 
-    private void addCollection(Field field, Object collection, TypeProblems problems) {
-        if (Groups.items(collection).isEmpty()) {
-            problems.add(advice(field));
-        } else {
-            constants.add(field);
-        }
+    private static boolean mayHoldData(Field field, Object value, Object second, List<Object> declared) {
+        boolean isShared = value == Reflection.get(field, second);
+        return isCollection(value)
+                ? (isDelegate(field) || !isShared) && hasOwnItems(value)
+                : isDelegate(field) && !isShared && hasOwnData(value, declared);
+    }
+
+    private static boolean isCollection(Object value) {
+        return value instanceof Collection || value instanceof Map;
     }
 
     private static Stream<Field> fieldsOf(Object owner) {
