@@ -54,6 +54,7 @@ public final class FetchedSnapshots {
         lane.execute(() -> {
             try {
                 SnapshotHead head = StoredStream.head(catalog.store(), fetched);
+                catalog.layouts().examine(fetched);
                 loop.execute(() -> {
                     found = Optional.of(new StartSnapshot.Fetched(fetched, head.configuration()));
                     judged = false;

@@ -2,6 +2,7 @@ package io.quorate.internal.state;
 
 import io.quorate.api.Store;
 import io.quorate.internal.format.Application;
+import io.quorate.internal.format.SnapshotInput;
 import io.quorate.internal.state.StorePosition.Range;
 import io.quorate.spi.Mark;
 import java.io.ByteArrayOutputStream;
@@ -79,13 +80,15 @@ final class PositionWriter {
     void resume(StorePosition position, Mark mark) {
         adopt(Form.array(0));
         if (position.range().isEmpty()) {
-            state.resume(mark, position.body(), () -> {});
+            state.resume(mark, new SnapshotInput(position.body(), position::body), () -> {});
             return;
         }
         Range range = position.range().get();
         PositionPieces.Input rest = pieces.orElseThrow().read(range.first(), range.changes());
         PositionPieces.Input changes = pieces.orElseThrow().read(range.changes(), range.end());
-        state.resume(mark, new SequenceInputStream(position.body(), rest), () -> {
+        SnapshotInput.Source again = () ->
+                new SequenceInputStream(position.body(), pieces.orElseThrow().read(range.first(), range.changes()));
+        state.resume(mark, new SnapshotInput(new SequenceInputStream(position.body(), rest), again), () -> {
             while (changes.hasMore()) {
                 state.changes.repeat(changes);
             }
