@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
  */
 final class FirstMigrationContext implements Context {
     private static final String NO_DATE_YET =
-            "context.date() is not available here, because this migration runs before the cluster has a date. If a cluster"
+            "the migration of version 1 calls context.date(), but runs before the cluster has a date. If a cluster"
                     + " has already run this migration, keep its effect: write Instant.EPOCH instead of the call, and correct the"
                     + " data in a later version. Otherwise move that work into a command, and schedule it with"
                     + " context.after(Duration.ZERO, command)";
