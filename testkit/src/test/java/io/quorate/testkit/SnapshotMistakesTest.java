@@ -265,6 +265,51 @@ class SnapshotMistakesTest {
         fails(machine(Defaulted::new).value(3, Cart.class), "field cart ", "static default");
     }
 
+    private static Script capturing(List<String> events) {
+        return new Script() {
+            @Override
+            void prepare(boolean isWrong) {
+                events.add("prepared");
+            }
+        };
+    }
+
+    @Test
+    void findsAChangeOfACapturedListThatSeemedConstant() {
+        fails(machine(() -> capturing(new ArrayList<>(List.of("created")))), "field val$events ", "as a field");
+    }
+
+    @Test
+    void warnsOfAListThatAllStatesCaptureEvenIfTheReadsAgree() {
+        List<String> events = new ArrayList<>();
+
+        assertThat(check(machine(() -> capturing(events)), true, List.of(state -> 0)))
+                .singleElement()
+                .asString()
+                .contains("field val$events", "in stored fields");
+    }
+
+    /** Has the field that Kotlin generates for {@code by}. Java cannot mark it as synthetic, so it is transient. */
+    static final class Delegating extends Script {
+        final transient List<String> $$delegate_0;
+
+        Delegating(List<String> delegate) {
+            $$delegate_0 = delegate;
+        }
+
+        @Override
+        void prepare(boolean isWrong) {
+            $$delegate_0.add("tea");
+        }
+    }
+
+    @Test
+    void findsAnInjectedDelegateThatCommandsChange() {
+        List<String> bean = new ArrayList<>();
+
+        fails(machine(() -> new Delegating(bean)), "field $$delegate_0", "Delegating", "in a property");
+    }
+
     @Test
     void findsAViewOfAList() {
         class Pages extends Script {

@@ -207,7 +207,9 @@ class OrdinaryStatesTest {
 
     @Test
     void aStateThatCapturesACollectionIsRefused() {
-        assertThatThrownBy(Allowlists.captured()::check).hasMessageContaining("allowed");
+        assertThatThrownBy(Allowlists.captured()::check)
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("field val$allowed ", "as a field");
     }
 
     @Test

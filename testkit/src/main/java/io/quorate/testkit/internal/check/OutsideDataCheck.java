@@ -69,7 +69,10 @@ final class OutsideDataCheck<S> {
             return !field.isSynthetic();
         }
         Object value = ObjectGraph.read(field, state);
-        boolean isOmitted = Modifier.isTransient(field.getModifiers()) || field.isSynthetic();
+        boolean isOmitted = Modifier.isTransient(field.getModifiers())
+                || (field.isSynthetic()
+                        && ObjectGraph.instanceFields(state.getClass()).stream()
+                                .noneMatch(own -> !own.isSynthetic() && ObjectGraph.read(own, state) == value));
         return isOmitted && !field.getType().isPrimitive() && value != null && value == ObjectGraph.read(field, other);
     }
 
@@ -157,13 +160,23 @@ final class OutsideDataCheck<S> {
                         + ", which snapshots omit. Keep its data in stored fields.";
     }
 
-    /** Fails if an answer has changed. Without reads, it is unknown whether a changed collection or bean holds data. */
+    /**
+     * Fails if an answer or a Kotlin delegate has changed. Without reads, it is unknown whether a changed collection or bean holds data.
+     * A captured one may be a test's record of events.
+     */
     void finish(Consumer<String> warnings) {
         if (failure.isPresent()) {
             throw new AssertionError(failure.get());
-        } else if (!hasReads) {
-            filled.forEach(field ->
-                    warnings.accept(cause(field) + " If a restart may lose it, pass your reads to the check."));
+        }
+        for (Field field : filled) {
+            if (field.getName().startsWith("$$delegate_")) {
+                throw new AssertionError(cause(field) + " It is the object after Kotlin's 'by' in "
+                        + field.getDeclaringClass().getName() + ". Let each state create it, in a property.");
+            } else if (!hasReads) {
+                warnings.accept(cause(field) + " If a restart may lose it, pass your reads to the check.");
+            } else if (field.isSynthetic() && ObjectGraph.isGroup(ObjectGraph.read(field, untouched.orElseThrow()))) {
+                warnings.accept(cause(field));
+            }
         }
     }
 }

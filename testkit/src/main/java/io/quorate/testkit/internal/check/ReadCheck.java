@@ -57,11 +57,19 @@ final class ReadCheck<S> {
         return run.effect(entry.index()).version() == run.machine.version();
     }
 
+    private Object askAfter(Entry entry) {
+        try {
+            return restarted.application.ask(read);
+        } catch (RuntimeException e) {
+            throw new AssertionError(name + " throws after " + run.name(entry) + ": " + e, e);
+        }
+    }
+
     private void readAfterRestarts() {
         for (Entry entry : run.log().stream().filter(this::isReadable).toList()) {
             Effect effect = run.effect(entry.index());
             restarted.restart(effect);
-            Object answer = restarted.application.ask(read);
+            Object answer = askAfter(entry);
             if (!restarted.state().equals(effect.state())) {
                 Map<String, String> changed = Texts.ofStoredFields(restarted);
                 restarted.restart(effect);
