@@ -39,6 +39,17 @@ class ReadSchedulerTest {
     }
 
     @Test
+    void theRestOfABatchWaitsWhileTheStateIsRebuilt() {
+        millis += 2_000;
+        turns.waitingWhile(() -> served == 1).serve(readsOfTenMillis(3));
+        assertThat(served).isOne();
+
+        turns.waitingWhile(() -> false);
+        lane.remove().run();
+        assertThat(served).isEqualTo(3);
+    }
+
+    @Test
     void anIdleTimeBuysReadsAtMostAQuarterOfASecond() {
         millis += 2_000;
         turns.serve(readsOfTenMillis(100));

@@ -68,6 +68,14 @@ class AccessOrderTest {
         }
     }
 
+    record Fail() implements Command<Cache, Void> {
+        @Override
+        public Void apply(Cache cache, Context context) {
+            cache.entries.clear();
+            throw new IllegalStateException("a mistake");
+        }
+    }
+
     record Get(String key) implements Query<Cache, Optional<Integer>> {
         @Override
         public Optional<Integer> ask(Cache cache) {
@@ -82,7 +90,8 @@ class AccessOrderTest {
                 return cache;
             })
             .command(1, Put.class)
-            .query(2, Get.class);
+            .query(2, Get.class)
+            .command(3, Fail.class);
 
     private static void put(Client<Cache> client, String keys) {
         keys.chars()
@@ -179,6 +188,17 @@ class AccessOrderTest {
         assertThat(innocent.join()).isEqualTo("bcd");
     }
 
+    @Test
+    void theNextReadOfTheSameBatchWaitsForTheRebuild() {
+        Replica<Cache> replica = withAbc(machine).replica("n1");
+
+        var guilty = replica.query(new Get("a"));
+        var innocent = replica.read(Cache::order);
+
+        assertFails(guilty);
+        assertThat(innocent.join().orThrow()).isEqualTo("abc");
+    }
+
     static final class Other {}
 
     @ParameterizedTest
@@ -222,11 +242,15 @@ class AccessOrderTest {
             Replica<Cache> replica = replicas.apply(name);
             if (step >= 30 && step % 13 == 0) {
                 node(sim, name).hangApplier(30_000);
+                node(sim, name).hangSnapshots(30_000 + random.nextInt(5_000));
                 guilty.add(replica.read(cache -> cache.entries.get(cache.order().substring(0, 1)), Consistency.LOCAL));
             }
             reads.add(replica.read(Cache::order, step % 2 == 0 ? Consistency.LOCAL : Consistency.LINEARIZABLE));
             keys.add(Character.toString('a' + random.nextInt(6)));
             puts.add(replica.propose(new Put(keys.get(step))));
+            if (failsAlone && step % 17 == 0) {
+                replica.propose(new Fail());
+            }
             sim.runFor(random.nextInt(6));
         }
         sim.runFor(2_000);

@@ -3,18 +3,25 @@ package io.quorate.system.states;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.Quorate;
 import io.quorate.api.AfterLoad;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.testkit.StateMachineCheck;
 import io.quorate.testkit.TestCluster;
+import io.quorate.testkit.sim.SimCluster;
+import io.quorate.testkit.sim.SimDisasters;
+import io.quorate.testkit.sim.SimSetup;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -230,6 +238,38 @@ class CapturedViewsTest {
 
         var titles = cluster.replica("n1").read(shelf -> List.copyOf(shelf.titles()));
         assertThat(titles.join().orThrow()).map(Title::encode).containsExactly("Emma");
+    }
+
+    @Test
+    @SuppressWarnings("unchecked")
+    void aBackupOpensOnceTheCapturedListIsAField(@TempDir Path directory) {
+        SimSetup setup = SimSetup.of(Quorate.with().protocol("raft"), 1).withNodes(1);
+        Supplier<Shelf> old = () -> {
+            List<Title> listed = new ArrayList<>(List.of(new Title("Preface")));
+            return new Shelf(new TreeMap<>()) {
+                @Override
+                Collection<Title> titles() {
+                    return listed;
+                }
+            };
+        };
+        SimCluster sim = new SimCluster(setup, Optional.of(machine(old)));
+        Supplier<Replica<Shelf>> replica =
+                () -> (Replica<Shelf>) (Replica<?>) sim.replica("n1").orElseThrow();
+        sim.runFor(5_000);
+        replica.get().propose(new Put("Emma"));
+        sim.runFor(100);
+        SimDisasters disasters = new SimDisasters(sim);
+        disasters.backUp("n1", directory.resolve("backup"));
+        sim.crash("n1");
+        sim.restart("n1", machine(ListedShelf::new));
+
+        disasters.restore(directory.resolve("backup"), "restored");
+        sim.runFor(5_000);
+
+        var content = replica.get().read(shelf -> shelf.getClass().getSimpleName() + shelf.byKey.keySet());
+        sim.runFor(100);
+        assertThat(content.getNow(null).orThrow()).isEqualTo("ListedShelf[Emma]");
     }
 
     @Test
