@@ -271,6 +271,26 @@ class StateMachineCheckTest {
                 .isNotEmpty();
     }
 
+    @Test
+    void findsLiveStateInAResultThatCannotBeCopied() {
+        record Page(List<String> lines) {}
+        record Publish() implements Command<Hotel, Page> {
+            @Override
+            public Page apply(Hotel hotel, Context context) {
+                hotel.tell("published");
+                return new Page(hotel.news);
+            }
+        }
+        StateMachine<Hotel> machine = Hotel.MACHINE
+                .command(9, Publish.class)
+                .value(10, Page.class, String[].class, page -> page.lines.toArray(String[]::new), lines -> {
+                    throw new UnsupportedOperationException();
+                });
+
+        assertThatThrownBy(() -> StateMachineCheck.run(machine, List.of(new Publish())))
+                .hasMessageContainingAll("The result of Publish[]", "field news", "Return a copy");
+    }
+
     /** A command whose effect depends on the version, and one that only the second version has. */
     static final class Sum {
         long value;

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 
 /**
  * Checks that later commands change no result or answer that a client may still use. A replica cannot copy the answer of a read
- * function, and does not copy a library's collection in a result.
+ * function, and hands out the original of a result whose copy fails.
  */
 final class KeptResultsCheck<S> extends SequenceCheck {
     private static final String ADVICE =
