@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks a renamed state field. Snapshots keep its original name, so all releases can read them. */
+/** Marks a renamed field of the state or of a plain class. Stored data keeps its original name, so all releases can read it. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)
 public @interface StoredAs {

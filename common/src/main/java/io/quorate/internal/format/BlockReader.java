@@ -2,6 +2,7 @@ package io.quorate.internal.format;
 
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.wire.WireInput;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -46,6 +47,15 @@ final class BlockReader {
         while (block.remaining() > 0) {
             block.raw(Math.min(block.remaining(), SKIPPED_BYTES));
         }
+    }
+
+    /** Returns the rest of a block. It allocates memory only for bytes that the stream really has. */
+    static byte[] rest(WireInput block) {
+        ByteArrayOutputStream rest = new ByteArrayOutputStream(Math.min(block.remaining(), 2 * SKIPPED_BYTES));
+        while (block.remaining() > 0) {
+            rest.writeBytes(block.raw(Math.min(block.remaining(), SKIPPED_BYTES)));
+        }
+        return rest.toByteArray();
     }
 
     /** Throws the failure of the stream, if there was one. The formats report every exception as malformed data. */

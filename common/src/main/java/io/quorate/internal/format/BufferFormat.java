@@ -14,7 +14,7 @@ final class BufferFormat implements PartsFormat {
     private static final int PIECE_BYTES = 1 << 16;
 
     @Override
-    public void writeParts(Object value, WireOutput out, int level) {
+    public void writeParts(Object value, WireOutput out, int level, Tracker tracker) {
         ByteBuffer buffer = (ByteBuffer) value;
         ValueFormat.need(buffer.capacity(), out);
         boolean isLittleEndian = buffer.order().equals(ByteOrder.LITTLE_ENDIAN);
@@ -46,14 +46,32 @@ final class BufferFormat implements PartsFormat {
     }
 
     @Override
-    public Object readParts(int count, WireInput in, int level) {
+    public boolean isImmutable() {
+        return false;
+    }
+
+    @Override
+    public Object copy(Object value, Copier copier) {
+        return copyOf((ByteBuffer) value);
+    }
+
+    /** Copies a buffer up to its limit, with its position and its byte order. */
+    static ByteBuffer copyOf(ByteBuffer buffer) {
+        ByteBuffer copy =
+                ByteBuffer.allocate(buffer.limit()).put(buffer.duplicate().rewind());
+        copy.position(buffer.position());
+        return (buffer.isReadOnly() ? copy.asReadOnlyBuffer() : copy).order(buffer.order());
+    }
+
+    @Override
+    public Object readParts(int count, WireInput in, int level, Restorer restorer) {
         return ByteBuffer.wrap(in.raw(count)).mark();
     }
 
     @Override
-    public Object readMarked(long number, WireInput in, int level) {
+    public Object readMarked(long number, WireInput in, int level, Restorer restorer) {
         if (number != MARK) {
-            return PartsFormat.super.readMarked(number, in, level);
+            return PartsFormat.super.readMarked(number, in, level, restorer);
         }
         ByteBuffer buffer = ByteBuffer.wrap(in.bytes(in.remaining()));
         buffer.order(in.flag() ? ByteOrder.LITTLE_ENDIAN : ByteOrder.BIG_ENDIAN);

@@ -36,6 +36,7 @@ final class InitialBytes {
     /** False if the value may wrap an object that an earlier replica has changed. */
     private final boolean isPristine;
 
+    private volatile GraphWriter.Makeup makeup;
     private boolean hasChanged;
     private volatile boolean isRemembered;
 
@@ -61,8 +62,12 @@ final class InitialBytes {
         return out.toBytes();
     }
 
-    int size() {
-        return bytes.length;
+    /** Describes the initial value beyond its bytes. */
+    GraphWriter.Makeup makeup() {
+        if (makeup == null) {
+            makeup = GraphWriter.Makeup.of(slot, slot.first());
+        }
+        return makeup;
     }
 
     /** True if a snapshot may omit the field with this value. Any thread may call this. */

@@ -44,10 +44,15 @@ final class Reflection {
     /** Returns a class and its superclasses except {@code Object}, beginning with the class. */
     static List<Class<?>> lineage(Class<?> type) {
         List<Class<?>> all = new ArrayList<>();
-        for (Class<?> next = type; next != Object.class; next = next.getSuperclass()) {
+        for (Class<?> next = type; next != null && next != Object.class; next = next.getSuperclass()) {
             all.add(next);
         }
         return all;
+    }
+
+    /** True for two references to one object, whatever its {@code equals} says. */
+    static boolean isSame(Object one, Object other) {
+        return one == other;
     }
 
     static Object get(Field field, Object owner) {

@@ -36,7 +36,21 @@ record ShapeReader(Shape shape, String machine, WireInput in) {
             return read(type.resolve(stored), ValueFormat.below(level));
         }
         int head = in.number(Integer.MAX_VALUE);
-        return head == 0 ? null : readRest(type, head, level);
+        if (head == 0) {
+            return null;
+        }
+        return isPlainClass(type) ? readExactly(head, level) : readRest(type, head, level);
+    }
+
+    private boolean isPlainClass(ShapeType type) {
+        return type.isClass() && element(type.meaning()).type().equals(Element.PLAIN_CLASS);
+    }
+
+    /** Reads the value that follows the number of its class. */
+    private Object readExactly(int number, int level) {
+        ShapeType type = ShapeType.ofClass(number);
+        int below = ValueFormat.below(level);
+        return isPlainClass(type) ? ofClass(type, in.number(Integer.MAX_VALUE), below) : read(type, below);
     }
 
     /** The head is the number of a class, the position of a constant, or a count plus 1. */
@@ -45,8 +59,7 @@ record ShapeReader(Shape shape, String machine, WireInput in) {
             case "DayOfWeek" -> DayOfWeek.of(head);
             case "Month" -> Month.of(head);
             case "Unit" -> Map.of();
-            case "any" ->
-                Map.of(element(Integer.toString(head)).name(), read(ShapeType.ofClass(head), ValueFormat.below(level)));
+            case "any" -> Map.of(element(Integer.toString(head)).name(), readExactly(head, level));
             case OPTIONAL -> head == 1 ? null : read(type.arguments().get(0), ValueFormat.below(level));
             default ->
                 type.isClass()

@@ -84,13 +84,20 @@ final class Trimming {
             builtIn(type.label());
         } else if (type.meaning().equals("bytes")) {
             copy(BYTES);
-        } else if (type.meaning().equals("any")) {
+        } else if (type.meaning().equals("any") || isPlainClass(type)) {
             any(type, level);
         } else if (Character.isDigit(type.meaning().charAt(0))) {
             ofClass(type, level);
         } else {
             group(type, level);
         }
+    }
+
+    /** Such a value begins with the number of its own class, like that of an interface. */
+    private boolean isPlainClass(DescribedType type) {
+        return writer.at(machine + type.meaning())
+                .filter(one -> one.type().equals(Element.PLAIN_CLASS))
+                .isPresent();
     }
 
     private void builtIn(String name) {
@@ -154,7 +161,7 @@ final class Trimming {
             value(type(form.substring(MAPPING.length())), ValueFormat.below(level));
         } else if (form.equals("enum") || members.equals(Optional.of(Kind.CONSTANT))) {
             constant(type, path);
-        } else if (form.equals("record") || members.isPresent()) {
+        } else if (form.equals("record") || form.equals(Element.PLAIN_CLASS) || members.isPresent()) {
             components(type, path, level);
         } else {
             copy(BYTES);

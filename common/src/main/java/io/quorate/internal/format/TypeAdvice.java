@@ -1,6 +1,7 @@
 package io.quorate.internal.format;
 
 import io.quorate.api.Command;
+import io.quorate.api.Query;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Collection;
@@ -76,13 +77,24 @@ final class TypeAdvice {
             return "but the state machine contains no class of this type: add each with .value(NUMBER, CLASS)"
                     + withCodec(type);
         }
-        return "which is neither a record nor an enum: " + (isOwn ? asRecord(type) + ", or " : "")
+        return (canBePlain(type)
+                        ? "which has no number: add .value(NUMBER, " + literal(type) + ") to store it field by field."
+                                + " Alternatively, "
+                        : "which is neither a record nor an enum: ")
+                + (isOwn ? asRecord(type) + ", or " : "")
                 + "store it as a String, a number or a record with .value(NUMBER, " + literal(type)
                 + ", STORED_CLASS, TO_STORED, FROM_STORED)" + (isOwn ? withCodec(type) : "");
     }
 
+    private static boolean canBePlain(Class<?> type) {
+        return PlainClass.fits(type)
+                && PlainClass.problem(type).isEmpty()
+                && !Command.class.isAssignableFrom(type)
+                && !Query.class.isAssignableFrom(type);
+    }
+
     private static String withCodec(Class<?> type) {
-        return ". To keep the class as it is, such as one of protobuf or Lombok, write a Codec and add ."
+        return ". For a class with an encoding of its own, such as one of protobuf, write a Codec and add ."
                 + (Command.class.isAssignableFrom(type) ? "command" : "value") + "(NUMBER, " + literal(type)
                 + ", CODEC)";
     }
@@ -111,7 +123,7 @@ final class TypeAdvice {
     }
 
     /** True for the classes of the JDK and of Kotlin, which a developer cannot rewrite. */
-    private static boolean isOfLibrary(Class<?> type) {
+    static boolean isOfLibrary(Class<?> type) {
         return type.getPackageName().startsWith("java.") || type.getName().startsWith("kotlin.");
     }
 }

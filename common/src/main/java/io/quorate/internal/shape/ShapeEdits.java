@@ -22,6 +22,9 @@ import java.util.stream.Collectors;
 public final class ShapeEdits {
     private static final String NEW_COMPONENT = "restore it, and add a new component at the end, with @Since";
 
+    private static final String PLAIN_FIELDS = "its fields have changed, and they are stored in the order of their"
+            + " versions and names: mark a new field with @Since and a renamed one with @StoredAs, and keep unused ones";
+
     private static final String CONVERT = "add .convertingFrom(...), so that the store can read the earlier snapshots";
 
     private final Shape stored;
@@ -105,7 +108,8 @@ public final class ShapeEdits {
                         .filter(before -> !hasName(release, before.path(), now))
                         .filter(before -> !succeeds(now, before, stored) && !succeeds(before, now, release))
                         .findFirst()
-                        .ifPresent(before -> add(before, now.subject(), moved(before, now)));
+                        .ifPresent(before ->
+                                add(before, now.subject(), isOfPlainClass(now) ? PLAIN_FIELDS : moved(before, now)));
             }
         }
     }
@@ -158,9 +162,19 @@ public final class ShapeEdits {
             if (now.hasOtherValue(before) && release.hasOtherCode(now, stored) && !isSettled(now.field())) {
                 add(before, now.subject(), retyped(before, now));
             }
+        } else if (isOfPlainClass(now) && !before.name().equals(now.name())) {
+            add(before, now.subject(), PLAIN_FIELDS);
         } else if (!before.isRetired() && !now.isRetired()) {
             conflict(before, now).ifPresent(edit -> add(before, now.subject(), edit));
         }
+    }
+
+    /** Such a field has its position from its name, so other names can exchange the values of two fields. */
+    private boolean isOfPlainClass(Element now) {
+        return now.kind() == Kind.COMPONENT
+                && release.at(now.subject())
+                        .filter(owner -> owner.type().equals(Element.PLAIN_CLASS))
+                        .isPresent();
     }
 
     private static Optional<String> conflict(Element before, Element now) {

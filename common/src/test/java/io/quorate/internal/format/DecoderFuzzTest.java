@@ -52,7 +52,7 @@ class DecoderFuzzTest {
         fuzz(
                 random -> {
                     Snapshots.load(application, Snapshots.of(new Application<>(Everything.MACHINE)));
-                    application.ask(new RandomUse(random.nextLong())::next);
+                    new RandomUse(random.nextLong()).next(Snapshots.state(application));
                     return Snapshots.of(application);
                 },
                 bytes -> Snapshots.load(application, bytes));

@@ -157,8 +157,9 @@ class EverydayTypesTest {
                 throw new AssertionError("called");
             }
         }));
-        assertThat(Snapshots.restarted(application, StateMachine.of(Caches::new)).all)
-                .containsExactly(new LinkedHashMap<>());
+        assertThatThrownBy(() -> Snapshots.of(application))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("field all", "methods or fields of its own");
     }
 
     private static <S> StateMachine<S> withValues(StateMachine<S> machine) {
@@ -237,19 +238,23 @@ class EverydayTypesTest {
     record Job(long id, byte[] payload) {}
 
     @Test
-    void aRecordWithAnArrayInTwoFieldsGetsAWarning() {
+    void aRecordWithAnArrayInTwoFieldsStaysEqualToItself() {
         class Once {
             final TreeMap<Long, Job> byId = new TreeMap<>();
         }
         class Twice extends Once {
             final ArrayDeque<Job> queue = new ArrayDeque<>();
         }
-        assertThat(new Application<>(StateMachine.of(Once::new).value(1, Job.class)).warnings())
-                .isEmpty();
-        assertThat(new Application<>(StateMachine.of(Twice::new).value(1, Job.class)).warnings())
-                .singleElement()
-                .asString()
-                .contains("field queue", "field byId", "Job", "equals");
+        StateMachine<Twice> machine = StateMachine.of(Twice::new).value(1, Job.class);
+        Application<Twice> application = new Application<>(machine);
+        Job job = new Job(1, new byte[2]);
+        Snapshots.state(application).byId.put(1L, job);
+        Snapshots.state(application).queue.add(job);
+
+        Twice loaded = Snapshots.restarted(application, machine);
+
+        assertThat(loaded.queue).containsExactly(loaded.byId.get(1L));
+        assertThat(application.warnings()).isEmpty();
     }
 
     record Later(

@@ -189,7 +189,7 @@ class LargeItemsTest {
                 .hasMessageContaining("to save field books");
         assertThatThrownBy(() -> format(MIB).load(new ByteArrayInputStream(snapshot)))
                 .isInstanceOf(OutOfMemoryError.class)
-                .hasMessageContainingAll("to load field books", "copies a shared value");
+                .hasMessageContainingAll("to load field books", "copies a shared immutable value");
     }
 
     @ParameterizedTest

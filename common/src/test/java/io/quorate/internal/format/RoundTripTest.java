@@ -48,7 +48,7 @@ class RoundTripTest {
             RandomUse ofOriginal = new RandomUse(seed);
             RandomUse ofCopy = new RandomUse(seed);
             for (int step = 0; step < STEPS; step++) {
-                assertThat(copy.<List<String>>ask(ofCopy::next))
+                assertThat(ofCopy.next(Snapshots.state(copy)))
                         .as("seed %d, step %d", seed, step)
                         .isEqualTo(ofOriginal.next(original));
                 Snapshots.load(copy, Snapshots.of(copy));

@@ -28,10 +28,15 @@ final class Snapshots {
         }
     }
 
+    /** Returns the state itself, for a test that changes it without a command. */
+    static <S> S state(Application<S> application) {
+        return application.ask(state -> state);
+    }
+
     /** Returns the state that a release has after it has loaded a snapshot of an application. */
     static <S> S restarted(Application<?> application, StateMachine<S> release) {
         Application<S> next = new Application<>(release);
         load(next, of(application));
-        return next.ask(state -> state);
+        return state(next);
     }
 }
