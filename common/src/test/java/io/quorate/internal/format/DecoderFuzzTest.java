@@ -58,6 +58,43 @@ class DecoderFuzzTest {
                 bytes -> Snapshots.load(application, bytes));
     }
 
+    /** Without notes, no checksum protects the objects. */
+    @Test
+    void objects() {
+        Application<RandomGraph> graph = new Application<>(RandomGraph.MACHINE);
+        fuzz(SEEDS / 4 + 1, random -> Snapshots.compared(changed(graph, random)), bytes -> Snapshots.load(graph, bytes));
+    }
+
+    @Test
+    void damageBeforeTheNotesNeverGivesAnotherState() {
+        Application<RandomGraph> graph = new Application<>(RandomGraph.MACHINE);
+        for (int seed = 0; seed < SEEDS / 4 + 1; seed++) {
+            Random random = new Random(seed);
+            byte[] blocks = Snapshots.compared(changed(graph, random));
+            byte[] valid = Snapshots.of(graph);
+            for (int i = 0; i < MUTATIONS; i++) {
+                byte[] bytes = valid.clone();
+                overwrite(bytes, 0, mutated(blocks, random));
+                assertThat(refuses(it -> Snapshots.load(graph, it), bytes))
+                        .as("seed %d", seed)
+                        .isEqualTo(!Arrays.equals(bytes, valid));
+            }
+        }
+    }
+
+    @Test
+    void notes() {
+        fuzz(SEEDS / 10 + 1, random -> NotesTest.sampleNotes(), NotesTest::loadForged);
+    }
+
+    private static Application<RandomGraph> changed(Application<RandomGraph> graph, Random random) {
+        graph.empty();
+        Snapshots.state(graph).nodes.add(new RandomGraph.Node());
+        Snapshots.state(graph).root.children.add(new RandomGraph.Special());
+        random.longs(40).forEach(Snapshots.state(graph)::change);
+        return graph;
+    }
+
     @Test
     void shapes() {
         Shape release = new Application<>(EverydayTypesTest.Ledger.MACHINE.with(100, PartsTest.NAMES)).shape();
@@ -76,8 +113,12 @@ class DecoderFuzzTest {
     }
 
     private static void fuzz(Function<Random, byte[]> sample, Consumer<byte[]> decoder) {
+        fuzz(SEEDS, sample, decoder);
+    }
+
+    private static void fuzz(int seeds, Function<Random, byte[]> sample, Consumer<byte[]> decoder) {
         int[] refused = new int[1];
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed = 0; seed < seeds; seed++) {
             Random random = new Random(seed);
             byte[] valid = sample.apply(random);
             for (int i = 0; i < MUTATIONS; i++) {
@@ -86,7 +127,7 @@ class DecoderFuzzTest {
                 assertThat(allocated).as("seed %d", seed).isLessThan(FIXED_BYTES + BYTES_PER_BYTE * bytes.length);
             }
         }
-        assertThat(refused[0]).as("refusals among the two runs of each input").isBetween(1, 2 * SEEDS * MUTATIONS - 1);
+        assertThat(refused[0]).as("refusals among the two runs of each input").isBetween(1, 2 * seeds * MUTATIONS - 1);
     }
 
     private static boolean refuses(Consumer<byte[]> decoder, byte[] bytes) {

@@ -1,5 +1,7 @@
 package io.quorate.internal.format;
 
+import java.util.function.Consumer;
+import io.quorate.api.SnapshotFormat.Frozen;
 import io.quorate.api.StateMachine;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -18,6 +20,35 @@ final class Snapshots {
             throw new UncheckedIOException(e);
         }
         return out.toByteArray();
+    }
+
+    /** Writes the view of an application, which must offer one. */
+    static byte[] ofView(Application<?> application) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (Frozen view = application.freeze().orElseThrow()) {
+            view.save(out);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return out.toByteArray();
+    }
+
+    /** Returns the bytes that replicas compare. */
+    static byte[] compared(Application<?> application) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try {
+            application.save(SnapshotNotes.without(out));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return out.toByteArray();
+    }
+
+    /** Returns an application whose state has had a change. */
+    static <S> Application<S> with(StateMachine<S> machine, Consumer<S> change) {
+        Application<S> application = new Application<>(machine);
+        change.accept(state(application));
+        return application;
     }
 
     static void load(Application<?> application, byte[] snapshot) {
