@@ -10,7 +10,7 @@ import io.quorate.spi.plugin.Plugin;
 import jakarta.inject.Inject;
 import shop.state.Stock;
 
-/** Prints what Quorate says about a state, a command and a plugin in a package that is not open. */
+/** Prints what Quorate says about a state, a command, a plain class and a plugin in a package that is not open. */
 public final class Mistakes {
     private long items;
 
@@ -21,6 +21,10 @@ public final class Mistakes {
         }
     }
 
+    static final class Crate {
+        private long items;
+    }
+
     static final class Storage {
         @Inject
         private NodeId node;
@@ -28,7 +32,8 @@ public final class Mistakes {
 
     public static void main(String[] args) {
         start(StateMachine.of(Mistakes::new), "file");
-        start(StateMachine.of(Stock::new).command(1, Count.class), "file");
+        start(Shop.MACHINE.command(3, Count.class), "file");
+        start(Shop.MACHINE.value(3, Crate.class), "file");
         start(Shop.MACHINE, "own");
     }
 

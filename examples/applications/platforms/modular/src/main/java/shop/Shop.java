@@ -10,18 +10,19 @@ import shop.state.Stock;
 /** Runs two nodes with TLS in the working directory, takes snapshots, and starts the nodes again. */
 public final class Shop {
     static final StateMachine<Stock> MACHINE =
-            StateMachine.of(Stock::new).command(1, Deliver.class);
+            StateMachine.of(Stock::new).command(1, Deliver.class).value(2, Stock.Shelf.class);
 
     public static void main(String[] args) {
         try (var n1 = start("n1");
                 var n2 = start("n2")) {
             n1.propose(new Deliver(40)).join().orThrow();
-            n2.propose(new Deliver(2)).join().orThrow();
+            n2.propose(new Deliver(1)).join().orThrow();
             n1.snapshot().join();
             n2.snapshot().join();
         }
         try (var n1 = start("n1");
                 var n2 = start("n2")) {
+            n1.propose(new Deliver(1)).join().orThrow();
             System.out.println("after a restart: " + n2.read(Stock::items).join().orThrow());
         }
     }

@@ -15,8 +15,9 @@ class ShopTest {
     void theTestkitRunsTheStateMachineOfAModule() {
         assertEquals("shop", Stock.class.getModule().getName());
         var cluster = TestCluster.of(3, Shop.MACHINE);
-        cluster.replica("n1").propose(new Deliver(42)).join().orThrow();
+        cluster.replica("n1").propose(new Deliver(40)).join().orThrow();
         cluster.restartFromSnapshot("n1");
+        cluster.replica("n1").propose(new Deliver(2)).join().orThrow();
         assertEquals(42, cluster.replica("n1").read(Stock::items).join().orThrow());
     }
 

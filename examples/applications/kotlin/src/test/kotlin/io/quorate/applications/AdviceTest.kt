@@ -58,11 +58,13 @@ class AdviceTest {
     data class Name(val name: String)
 
     @Test
-    fun `a data class needs JvmRecord`() {
+    fun `a data class needs a number, and may be a record`() {
         refuses(
             holding { object : Holder<Plain>() {} },
+            "add .value(NUMBER, Plain::class.java) to store it field by field",
             "write it as @JvmRecord data class Plain with only val properties and add .value(NUMBER, Plain::class.java)",
         )
+        keeps(holding { object : Holder<Plain>() {} }.value(20, Plain::class.java), Plain("Ada"))
         keeps(holding { object : Holder<Name>() {} }.value(20, Name::class.java), Name("Ada"))
     }
 
@@ -82,11 +84,10 @@ class AdviceTest {
     }
 
     @Test
-    fun `a sealed class must be an interface`() {
-        refuses(
-            holding { object : Holder<Shape>() {} }.value(20, Shape.Dot::class.java).value(21, Shape.Circle::class.java),
-            "@JvmRecord data class Circle with only val properties, make its superclass an interface",
-        )
+    fun `a sealed class may have objects and data classes`() {
+        val machine = holding { object : Holder<Shape>() {} }.value(20, Shape.Dot::class.java).value(21, Shape.Circle::class.java)
+        keeps(machine, Shape.Dot)
+        keeps(machine, Shape.Circle(3))
     }
 
     sealed class Level(val rank: Int) {
@@ -211,6 +212,45 @@ class AdviceTest {
     fun `a lazy property is computed or transient`() {
         refuses(StateMachine.of(::Caching), "get() =", "@delegate:Transient")
         keeps(StateMachine.of(::Computing), 4 to true, { count = 2 }, { twice to pattern.matches("a") })
+    }
+
+    class LazyTotal(val parts: List<Int>) {
+        val total by lazy { parts.sum() }
+    }
+
+    class TransientTotal(val parts: List<Int>) {
+        @delegate:Transient
+        val total by lazy { parts.sum() }
+    }
+
+    class ComputedTotal(val parts: List<Int>) {
+        val total get() = parts.sum()
+    }
+
+    @Test
+    fun `a lazy property of a plain class is computed`() {
+        refuses(holding { object : Holder<LazyTotal>() {} }.value(20, LazyTotal::class.java), "total", "get() =")
+        refuses(holding { object : Holder<TransientTotal>() {} }.value(20, TransientTotal::class.java), "total", "is transient")
+        val machine = holding { object : Holder<ComputedTotal>() {} }.value(20, ComputedTotal::class.java)
+        keeps(machine, 3, { value = ComputedTotal(listOf(1, 2)) }, { value?.total })
+    }
+
+    class Lists {
+        val all = mutableListOf<List<String>>()
+    }
+
+    @Test
+    fun `a nested list accepts the same changes after a restart`() {
+        fun samples() = listOf(emptyList(), listOf("a"), listOf("a", "b"), buildList { add("a") }, mutableListOf("a"), listOf("a").map { it })
+
+        fun change(list: List<String>) =
+            listOf(runCatching { (list as MutableList)[0] = "x" }.isSuccess, runCatching { (list as MutableList).add("y") }.isSuccess)
+        keeps(StateMachine.of(::Lists), samples().map(::change), { all.addAll(samples()) }, { all.map(::change) })
+    }
+
+    @Test
+    fun `a nested list may be an object expression that only fills it`() {
+        keeps(StateMachine.of(::Lists), "[[a]]", { all.add(object : ArrayList<String>() { init { add("a") } }) }, { "$all" })
     }
 
     @JvmInline

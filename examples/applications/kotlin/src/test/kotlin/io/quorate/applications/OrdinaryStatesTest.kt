@@ -43,13 +43,25 @@ class OrdinaryStatesTest {
         @AfterLoad fun unrelated() = Unit
     }
 
+    /** Starts, because a delegate that begins with items may be a constant. */
+    class FilledDelegate : Balances, MutableMap<String, Long> by sortedMapOf("ann" to 1L)
+
+    class FilledPropertyDelegate(private val items: MutableMap<String, Long> = sortedMapOf("ann" to 1L)) :
+        Balances, MutableMap<String, Long> by items
+
     class PropertyDelegate(private val items: MutableMap<String, Long> = sortedMapOf()) :
         Balances, MutableMap<String, Long> by items
 
-    class ViewDelegate(private val items: MutableMap<String, Long> = sortedMapOf()) :
-        Balances, MutableMap<String, Long> by Collections.synchronizedMap(items), Comparator<String> by naturalOrder()
+    class AnonymousViewDelegate(private val items: MutableMap<String, Long> = sortedMapOf()) :
+        Balances, MutableMap<String, Long> by Collections.synchronizedMap(items)
 
-    class RebuiltDelegate : Balances, MutableMap<String, Long> by sortedMapOf() {
+    class ViewDelegate(
+        private val items: MutableMap<String, Long> = sortedMapOf(),
+        @Transient private val view: MutableMap<String, Long> = Collections.synchronizedMap(items),
+    ) : Balances, MutableMap<String, Long> by view, Comparator<String> by naturalOrder()
+
+    class RebuiltDelegate(@Transient private val items: MutableMap<String, Long> = sortedMapOf()) :
+        Balances, MutableMap<String, Long> by items {
         private val history = mutableListOf<String>()
 
         override fun remember(name: String) {
@@ -87,39 +99,34 @@ class OrdinaryStatesTest {
 
     class RepositoryOfProperty(private val names: MutableList<String> = mutableListOf()) : Names by Repository(names)
 
+    class InjectedRepository(repository: Names) : Names by repository
+
     @JvmRecord data class Team(val members: MutableList<String>)
 
-    /** Keeps each revision of a team. */
-    abstract class Revisions : Names {
-        private val teams = TreeMap(mapOf(0 to Team(mutableListOf())))
-
-        abstract fun revise(team: Team): Team
+    /** All revisions share one list, because `copy()` is shallow. */
+    class ShallowCopies : Names {
+        private val revisions = TreeMap(mapOf(0 to Team(mutableListOf())))
 
         override fun remember(name: String) {
-            teams[teams.size] = revise(teams.lastEntry().value).apply { members += name }
+            revisions[revisions.size] = revisions.lastEntry().value.copy().apply { members += name }
         }
 
-        override fun recall() = teams.lastEntry().value.members.toList()
-    }
-
-    class ShallowCopies : Revisions() {
-        override fun revise(team: Team) = team.copy()
-    }
-
-    class DeepCopies : Revisions() {
-        override fun revise(team: Team) = team.copy(members = team.members.toMutableList())
+        override fun recall() = revisions.firstEntry().value.members.toList()
     }
 
     private class Row(val wrong: () -> Names, val corrected: () -> Names, vararg val message: String)
 
+    private val injected = Repository()
+
     private val rows =
         listOf(
             Row(::AnonymousDelegate, ::PropertyDelegate, "AnonymousDelegate", "Keep it in a property"),
-            Row(::WrappedDelegate, ::ViewDelegate, "WrappedDelegate", "Keep it in a property", "Remember("),
-            Row(::DelegateBesideHook, ::RebuiltDelegate, "DelegateBesideHook", "Keep it in a property", "Remember("),
+            Row(::WrappedDelegate, ::PropertyDelegate, "WrappedDelegate", "Keep it in a property"),
+            Row(::DelegateBesideHook, ::RebuiltDelegate, "DelegateBesideHook", "Keep it in a property"),
             Row(::HalfRebuiltDelegate, ::SetViewDelegate, "HalfRebuiltDelegate", "Keep it in a property"),
             Row(::RepositoryWithOwnData, ::RepositoryOfProperty, "RepositoryWithOwnData", "Keep it in a property"),
-            Row(::ShallowCopies, ::DeepCopies, "twice in field teams", "its own copy", "a restart from a snapshot, Remember("),
+            Row({ InjectedRepository(injected) }, ::RepositoryOfProperty, "delegate_0", "after Kotlin's 'by'", "in a property"),
+            Row(::AnonymousViewDelegate, ::ViewDelegate, "AnonymousViewDelegate", "Keep it in a property"),
         )
 
     private fun machine(empty: () -> Names) =
@@ -147,14 +154,24 @@ class OrdinaryStatesTest {
         }
 
     @Test
-    fun theLogKeepsTheDataOfADelegateUntilItIsAProperty() {
-        val cluster = TestCluster.of(1, machine(::AnonymousDelegate))
-        cluster.remember("ann")
-        assertThatThrownBy { cluster.replica("n1").snapshot().join() }.hasMessageContaining("AnonymousDelegate")
+    fun shallowCopiesStillShareTheirListAfterARestart() {
+        val cluster = TestCluster.of(1, machine(::ShallowCopies))
+        for (name in listOf("ann", "bob")) {
+            cluster.remember(name)
+            cluster.restartFromSnapshot("n1")
+        }
+        assertThat(cluster.recall()).containsExactly("ann", "bob")
+    }
 
-        cluster.restart("n1", machine(::PropertyDelegate))
+    @Test
+    fun theLogKeepsTheDataOfADelegateUntilItIsAProperty() {
+        val cluster = TestCluster.of(1, machine(::FilledDelegate))
+        cluster.remember("bob")
+        assertThatThrownBy { cluster.replica("n1").snapshot().join() }.hasMessageContaining("FilledDelegate")
+
+        cluster.restart("n1", machine(::FilledPropertyDelegate))
         cluster.restartFromSnapshot("n1")
-        assertThat(cluster.recall()).containsExactly("ann")
+        assertThat(cluster.recall()).containsExactly("ann", "bob")
     }
 
     @Test

@@ -1,14 +1,33 @@
 package shop.state;
 
-/** The state. Its package is open, because Quorate stores its private field. */
+import java.util.ArrayList;
+import java.util.List;
+
+/** The state. Its package is open, because Quorate stores its private fields, and those of the plain class. */
 public final class Stock {
-    private long items;
+    private final List<Shelf> shelves = new ArrayList<>();
+    /** The shelf that is being filled, which is also in the list. */
+    private Shelf open;
+
+    /** A plain class. */
+    public static final class Shelf {
+        private long items;
+
+        private Shelf(long items) {
+            this.items = items;
+        }
+    }
 
     public long add(long count) {
-        return items += count;
+        if (open == null) {
+            open = new Shelf(0);
+            shelves.add(open);
+        }
+        open.items += count;
+        return items();
     }
 
     public long items() {
-        return items;
+        return shelves.stream().mapToLong(shelf -> shelf.items).sum();
     }
 }
