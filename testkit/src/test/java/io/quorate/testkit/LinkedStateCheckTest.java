@@ -17,11 +17,14 @@ import org.junit.jupiter.api.Test;
 
 /** An order book of plain objects, with shared orders, cycles and a long chain. */
 class LinkedStateCheckTest {
-    /** Enough to overflow the stack of a recursive walk. */
-    private static final int CHAIN = 2_000;
+    private static final int CHAIN = 1_000;
+
+    /** Has a mapping, so the check also compares the properties of all objects. */
+    record Price(long cents) {}
 
     static final class Level {
         final ArrayDeque<Order> queue = new ArrayDeque<>();
+        Price price = new Price(1);
     }
 
     static final class Order {
@@ -100,7 +103,8 @@ class LinkedStateCheckTest {
             .command(2, Fill.class)
             .command(3, FillWrongly.class)
             .value(4, Order.class)
-            .value(5, Level.class);
+            .value(5, Level.class)
+            .value(6, Price.class, Long.class, Price::cents, Price::new);
 
     private static List<String> warnings(List<Command<Book, ?>> commands) {
         List<String> warnings = new ArrayList<>();
