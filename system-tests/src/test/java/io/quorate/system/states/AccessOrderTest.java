@@ -84,7 +84,9 @@ class AccessOrderTest {
     }
 
     private final AtomicInteger loads = new AtomicInteger();
+    private Runnable atEmptyState = () -> {};
     private final StateMachine<Cache> machine = StateMachine.of(() -> {
+                atEmptyState.run();
                 Cache cache = new Cache();
                 cache.loads = loads;
                 return cache;
@@ -273,6 +275,35 @@ class AccessOrderTest {
             await(sim, () -> "an answer", order::isDone, 30_000);
             assertThat(order.join().orThrow()).isEqualTo(model.order() + model.puts);
         }
+    }
+
+    /** That snapshot would let the replica drop the entries and verdicts which the rebuild still has to replay. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 50, 100, 200})
+    @SuppressWarnings("unchecked")
+    void aSnapshotThatIsCompletedDuringTheRebuildLeavesItTheLog(int millisBeforeRead) {
+        SimSetup usual = SimSetup.of(Quorate.with().protocol("raft"), 1).withNodes(1);
+        SimSetup setup =
+                usual.withSnapshots(new SnapshotPolicy(100, 1 << 20, 1, 0, 0, 400, 1 << 30), usual.transfers());
+        SimCluster sim = new SimCluster(setup, Optional.of(machine.failingAlone()));
+        sim.runFor(6_000);
+        Replica<Cache> replica = (Replica<Cache>) (Replica<?>) sim.replica("n1").orElseThrow();
+        List.<Command<Cache, ?>>of(new Put("a"), new Put("b"), new Fail(), new Put("c"))
+                .forEach(replica::propose);
+        sim.runFor(1_000);
+        node(sim, "n1").hangSnapshots(100_000);
+        CompletableFuture<Long> snapshot = replica.snapshot();
+        sim.runFor(millisBeforeRead);
+        atEmptyState = () -> node(sim, "n1").hangApplier(1_000_000);
+
+        var guilty = replica.query(new Get("a"));
+        sim.runFor(3_000);
+        var order = replica.read(Cache::order);
+        sim.runFor(100);
+
+        assertThat(guilty).isCompletedExceptionally();
+        assertThat(snapshot).isCompleted();
+        assertThat(order.getNow(null).orThrow()).isEqualTo("abc");
     }
 
     private static long index(CompletableFuture<Outcome<String>> call) {

@@ -149,7 +149,7 @@ class LocalResultsTest {
 
     /** Its mapping counts the copies, and throws an error for a negative number. */
     static final class Ticket {
-        final int number;
+        int number;
 
         Ticket(int number) {
             this.number = number;
