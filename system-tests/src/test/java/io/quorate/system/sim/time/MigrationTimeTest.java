@@ -87,13 +87,16 @@ class MigrationTimeTest {
         assertThat(dates(cluster)).containsExactly(cluster.date());
     }
 
-    /** The logs of all releases build on this date, and the check of release 0.3.0 accepts the call. */
     @Test
-    void theFirstMigrationStillSees1970AndPassesTheCheck() {
-        StateMachine<Diary> early = PLAIN.migration((diary, context) -> diary.dates.add(context.date()));
+    void aTimerOfTheFirstMigrationFiresAtItsDate() {
+        Instant due = TestCluster.of(1, PLAIN).date().plusSeconds(20);
+        var cluster = TestCluster.of(1, PLAIN.migration((diary, context) -> context.at(due, new Note())));
+        cluster.advance(Duration.ofSeconds(30));
+        assertThat(dates(cluster)).singleElement().matches(date -> !date.isBefore(due));
+    }
 
-        assertThat(dates(TestCluster.of(1, early))).containsExactly(Instant.EPOCH);
-        assertThat(StateMachineCheck.run(early, List.of())).hasSize(8);
+    @Test
+    void theCheckAcceptsTheDateInALaterMigration() {
         assertThat(StateMachineCheck.run(SECOND, List.of(new Note()))).hasSize(8);
     }
 }
