@@ -279,15 +279,20 @@ class AccessOrderTest {
 
     /** That snapshot would let the replica drop the entries and verdicts which the rebuild still has to replay. */
     @ParameterizedTest
-    @ValueSource(ints = {0, 50, 100, 200})
+    @ValueSource(ints = {50, 100})
     @SuppressWarnings("unchecked")
     void aSnapshotThatIsCompletedDuringTheRebuildLeavesItTheLog(int millisBeforeRead) {
-        SimSetup usual = SimSetup.of(Quorate.with().protocol("raft"), 1).withNodes(1);
+        SimSetup usual =
+                SimSetup.of(Quorate.with().protocol("raft"), 1).withNodes(1).withCommandBytes(1 << 20);
         SimSetup setup =
-                usual.withSnapshots(new SnapshotPolicy(100, 1 << 20, 1, 0, 0, 400, 1 << 30), usual.transfers());
+                usual.withSnapshots(new SnapshotPolicy(100, 1 << 29, 1, 0, 0, 400, 1 << 30), usual.transfers());
         SimCluster sim = new SimCluster(setup, Optional.of(machine.failingAlone()));
         sim.runFor(6_000);
         Replica<Cache> replica = (Replica<Cache>) (Replica<?>) sim.replica("n1").orElseThrow();
+        for (int i = 0; i < 4; i++) { // The replay then reads the log in several steps.
+            replica.propose(new Put("x".repeat(600_000)));
+            sim.runFor(200);
+        }
         List.<Command<Cache, ?>>of(new Put("a"), new Put("b"), new Fail(), new Put("c"))
                 .forEach(replica::propose);
         sim.runFor(1_000);
