@@ -21,8 +21,8 @@ public final class Mistakes {
         }
     }
 
-    static final class Crate {
-        private long items;
+    static final class Freezer extends Stock.Shelf {
+        private int degrees;
     }
 
     static final class Storage {
@@ -33,7 +33,7 @@ public final class Mistakes {
     public static void main(String[] args) {
         start(StateMachine.of(Mistakes::new), "file");
         start(Shop.MACHINE.command(3, Count.class), "file");
-        start(Shop.MACHINE.value(3, Crate.class), "file");
+        start(Shop.MACHINE.value(3, Freezer.class), "file");
         start(Shop.MACHINE, "own");
     }
 

@@ -10,17 +10,13 @@ public final class Stock {
     private Shelf open;
 
     /** A plain class. */
-    public static final class Shelf {
+    public static class Shelf {
         private long items;
-
-        private Shelf(long items) {
-            this.items = items;
-        }
     }
 
     public long add(long count) {
         if (open == null) {
-            open = new Shelf(0);
+            open = new Shelf();
             shelves.add(open);
         }
         open.items += count;
