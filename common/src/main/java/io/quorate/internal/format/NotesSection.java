@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32C;
@@ -89,7 +89,7 @@ record NotesSection(Map<List<Integer>, byte[]> notes) {
     }
 
     private static Map<List<Integer>, byte[]> entries(DataInputStream in, long length) throws IOException {
-        Map<List<Integer>, byte[]> notes = new HashMap<>();
+        Map<List<Integer>, byte[]> notes = new LinkedHashMap<>();
         for (long left = length; left > 0; ) {
             int depth = count(in, left / Integer.BYTES - 2);
             List<Integer> path = new ArrayList<>();

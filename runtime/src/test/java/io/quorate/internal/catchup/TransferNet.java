@@ -32,6 +32,8 @@ final class TransferNet {
     int lossPercent;
     int duplicatePercent;
     int reorderPercent;
+    /** A node whose messages leave only in every tenth tick. */
+    Optional<NodeId> slow = Optional.empty();
     /** Changes a message in transit; null loses it. */
     UnaryOperator<Sent> road = sent -> sent;
 
@@ -80,7 +82,7 @@ final class TransferNet {
         List<Sent> due = new ArrayList<>(underWay);
         underWay.clear();
         for (Sent sent : due) {
-            if (random.chance(reorderPercent / 100.0)) {
+            if (random.chance(reorderPercent / 100.0) || (now % 10 > 0 && slow.equals(Optional.of(sent.from())))) {
                 underWay.add(sent);
             } else if (!random.chance(lossPercent / 100.0)) {
                 deliver(sent);

@@ -72,10 +72,14 @@ public final class StoredNode {
 
     /** Starts a node, which continues from the last commit of the store. */
     public StoredNode(PositionStore store, long cluster, int pieceBytes) throws IOException {
+        this(store, cluster, pieceBytes, PART);
+    }
+
+    StoredNode(PositionStore store, long cluster, int pieceBytes, StateMachine<?> part) throws IOException {
         application = new Application<>(StateMachine.<Object>stored(directory -> store.reopened())
                 .command(1, Schedule.class)
                 .command(2, Cancel.class)
-                .with(100, PART));
+                .with(100, part));
         application.stored().orElseThrow().open(Path.of("unused"));
         applier = new Applier(NodeId.of("n2"), new UUID(0, 2), 1, application, new OpenCommands(System::nanoTime));
         applier.state().begin(GENESIS, List.of(), DATED_FROM);

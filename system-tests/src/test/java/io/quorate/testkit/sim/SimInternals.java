@@ -48,6 +48,11 @@ public final class SimInternals {
         return new World(cluster.world);
     }
 
+    /** Leaves it to the replicas to find that their states differ. */
+    public static void expectUnequalSnapshots(SimCluster cluster) {
+        cluster.world.applied.expectUnequalSnapshots();
+    }
+
     public static Node node(SimCluster cluster, String name) {
         return new Node(cluster.node(name));
     }

@@ -12,6 +12,7 @@ import io.quorate.examples.kv.Reply;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.format.CommandFormat;
 import io.quorate.internal.format.QueryFormat;
+import io.quorate.internal.format.SnapshotInput;
 import io.quorate.internal.shape.Shape;
 import io.quorate.spi.EntryBlock;
 import java.io.ByteArrayInputStream;
@@ -36,7 +37,7 @@ final class ApplicationSamples {
     private ApplicationSamples() {}
 
     static Stream<Sample<?>> all() {
-        return Stream.of(generated(), everyday(), shapes(), coordination(), coordinationQueries(), kv())
+        return Stream.of(generated(), everyday(), shapes(), coordination(), coordinationQueries(), kv(), notes())
                 .flatMap(List::stream);
     }
 
@@ -57,6 +58,27 @@ final class ApplicationSamples {
 
     private static List<Sample<?>> everyday() {
         return commandsAndState("everyday", EverydayState.MACHINE, Map.of("store", EverydayState.command()));
+    }
+
+    /** The section that carries the notes of an application, and of a part within a part. Their content has its own version. */
+    private static List<Sample<?>> notes() {
+        String type = "io.quorate.internal.format.NotesSection";
+        Map<List<Integer>, byte[]> notes = new LinkedHashMap<>();
+        notes.put(List.of(100, 2), new byte[] {1, 2, 3});
+        notes.put(List.of(), new byte[] {4});
+        return List.of(Sample.<Object>of(
+                "generated/notes-section",
+                Internals.create(type, notes),
+                section -> {
+                    ByteArrayOutputStream out = new ByteArrayOutputStream();
+                    Internals.call(section, "write", out);
+                    return out.toByteArray();
+                },
+                bytes -> {
+                    SnapshotInput.Source source = () -> new ByteArrayInputStream(bytes);
+                    return Internals.call(Internals.type(type), "read", source, 0L, (long) bytes.length);
+                },
+                Format.SNAPSHOT_NOTES));
     }
 
     /** A build that described the same types in other words would refuse the directories of all earlier builds. */

@@ -11,6 +11,7 @@ enum Format {
     SNAPSHOT_HEAD("io.quorate.internal.state.SnapshotHead", "VERSION"),
     SNAPSHOT_HEAD_WITH_FAILURES("io.quorate.internal.state.SnapshotHead", "WITH_FAILURES"),
     SNAPSHOT_HEAD_WITH_MARKER("io.quorate.internal.state.SnapshotHead", "WITH_MARKER"),
+    SNAPSHOT_NOTES("io.quorate.internal.format.NotesSection", "VERSION"),
     POSITION("io.quorate.internal.state.StorePosition", "VERSION"),
     POSITION_IN_PIECES("io.quorate.internal.state.StorePosition", "IN_PIECES"),
     IDENTITY("io.quorate.internal.data.IdentityFormat", "VERSION"),
