@@ -78,6 +78,42 @@ class AnswerReaderTest {
                 .hasMessageContaining("Book was applied");
     }
 
+    static class Guest {
+        int age;
+    }
+
+    static class NextGuest {
+        @Since(2)
+        String address = "here";
+
+        int age = 7;
+    }
+
+    static final class Member extends NextGuest {}
+
+    record Invite() implements Returning<List<Guest>> {}
+
+    record NextInvite() implements Returning<List<NextGuest>> {}
+
+    @Test
+    void aClientLeavesOutTheNewFieldsOfAPlainClassButKnowsNoNewSubclass() {
+        RequestFormats older = RequestFormats.of(
+                StateMachine.of(Object::new).command(1, Invite.class).value(2, Guest.class));
+        RequestFormats newer = RequestFormats.of(StateMachine.of(Object::new)
+                .command(1, NextInvite.class)
+                .value(2, NextGuest.class)
+                .version(2)
+                .value(3, Member.class));
+        AnswerReader ofGuests = new AnswerReader(older, newer.shape());
+        byte[] guests = newer.commands().encodeResult(new NextInvite(), Arrays.asList(new NextGuest(), null));
+        byte[] members = newer.commands().encodeResult(new NextInvite(), List.of(new Member()));
+
+        assertThat((List<?>) ofGuests.result(new Invite(), 5, guests))
+                .map(one -> one == null ? 0 : ((Guest) one).age)
+                .containsExactly(7, 0);
+        assertThatThrownBy(() -> ofGuests.result(new Invite(), 5, members)).hasMessageContaining("the class Member");
+    }
+
     @Test
     void anUnknownCommandDiffersFromAnUnreadableOne() {
         assertThat(reader.command(encoded(new Next.Refund()))).isEmpty();

@@ -1,5 +1,7 @@
 package io.quorate.internal.format;
 
+import io.quorate.api.Command;
+import io.quorate.api.Context;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -366,6 +368,27 @@ class SnapshotIdentityTest {
                 s -> s.all.add(new Cache(new Lru())));
 
         assertThatThrownBy(() -> Snapshots.ofView(application)).hasMessageContainingAll("field all", "Lru");
+    }
+
+    @Test
+    void aSubclassInAPartBesideADatabaseOnlyGetsOneWarning() {
+        class Caches {
+            final ArrayList<Cache> all = new ArrayList<>();
+        }
+        record Add() implements Command<Caches, Boolean> {
+            @Override
+            public Boolean apply(Caches state, Context context) {
+                return state.all.add(new Cache(new Lru()));
+            }
+        }
+        Application<Object> application = new Application<>(StateMachine.stored(directory -> null)
+                .with(100, StateMachine.of(Caches::new).command(1, Add.class).value(2, Cache.class)));
+        application.apply(new Add(), null);
+
+        assertThat(LogLines.of(() -> assertThat(Snapshots.of(application)).isEqualTo(Snapshots.of(application))))
+                .singleElement()
+                .asString()
+                .contains("Lru", "replicas can differ after a restart");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.cluster;
 
+import java.util.ArrayDeque;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.Outcome;
@@ -45,7 +46,9 @@ public final class SnapshotWaits implements Closeable {
         /** Records with a list of three other records. */
         LISTS("records with lists"),
         /** The same, with the promise that commands replace them. */
-        REPLACED_LISTS("records with lists, replacingValues()");
+        REPLACED_LISTS("records with lists, replacingValues()"),
+        /** Mutable objects of a plain class, each in a map and in a queue. */
+        SHARED_OBJECTS("plain objects in two places");
 
         private final String title;
 
@@ -119,6 +122,30 @@ public final class SnapshotWaits implements Closeable {
         }
     }
 
+    static final class Bid {
+        long id;
+        long price;
+        String owner;
+    }
+
+    static final class Book implements Table {
+        private final TreeMap<Long, Bid> byId = new TreeMap<>();
+        private final ArrayDeque<Bid> queue = new ArrayDeque<>();
+
+        @Override
+        public void put(long id) {
+            Bid bid = byId.get(id);
+            if (bid == null) {
+                bid = new Bid();
+                byId.put(id, bid);
+                queue.add(bid);
+            }
+            bid.id = id;
+            bid.price = 1_999;
+            bid.owner = "Customer " + id;
+        }
+    }
+
     record Put(int from, int count) implements Command<Table, Void> {
         @Override
         public Void apply(Table table, Context context) {
@@ -145,13 +172,14 @@ public final class SnapshotWaits implements Closeable {
             case FLAT_RECORDS -> Users::new;
             case FLAT_BESIDE_SETS -> LeasedUsers::new;
             case LISTS, REPLACED_LISTS -> Orders::new;
+ case SHARED_OBJECTS -> Book::new;
         };
         StateMachine<Table> machine = StateMachine.of(empty)
                 .command(1, Put.class)
                 .value(2, User.class)
                 .value(3, Lease.class)
                 .value(4, Line.class)
-                .value(5, Order.class);
+                .value(5, Order.class).value(6, Bid.class);
         return layout == Layout.REPLACED_LISTS ? machine.replacingValues() : machine;
     }
 
