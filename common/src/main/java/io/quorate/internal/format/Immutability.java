@@ -30,11 +30,11 @@ final class Immutability {
 
     /** True if, in addition, the class declares {@code equals}, so that only {@code ==} can tell an object from its copy. */
     static boolean isValue(Class<?> type) {
-        return isImmutable(type)
-                && Reflection.lineage(type).stream()
-                        .flatMap(one -> Arrays.stream(one.getDeclaredMethods()))
-                        .anyMatch(method -> method.getName().equals("equals")
-                                && Arrays.equals(method.getParameterTypes(), new Class<?>[] {Object.class}));
+        try {
+            return isImmutable(type) && type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
+        } catch (NoSuchMethodException | LinkageError e) {
+            return false;
+        }
     }
 
     /** A class that refers to itself counts as mutable, because its chains can be too long for a recursion. */

@@ -53,7 +53,8 @@ final class TypeAdvice {
             case "kotlin.Lazy" ->
                 Optional.of(
                         "which cannot be stored: compute the property with get() = instead of by"
-                                + " lazy. If its value never depends on stored fields, you can mark it with @delegate:Transient");
+                                + " lazy. In the state class itself, you can mark it with @delegate:Transient if its value never"
+ + " depends on stored fields");
             case "kotlin.Pair", "kotlin.Triple" ->
                 Optional.of("which is no record: declare a @JvmRecord data class of"
                         + " your own instead, and add it with .value(NUMBER, CLASS)");

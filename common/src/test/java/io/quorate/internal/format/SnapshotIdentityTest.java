@@ -1,5 +1,7 @@
 package io.quorate.internal.format;
 
+import com.google.common.collect.ImmutableSortedSet;
+import java.util.TreeSet;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import java.util.ArrayDeque;
@@ -389,6 +391,30 @@ class SnapshotIdentityTest {
                 .singleElement()
                 .asString()
                 .contains("Lru", "replicas can differ after a restart");
+    }
+
+    @Test
+    void aListThatOnlyTheEmptyStateSharesStaysSeparate() {
+        class Sharing {
+            final ArrayList<String> top = new ArrayList<>();
+            final Shelf shelf = new Shelf(new ArrayList<>(List.of(top)));
+        }
+        StateMachine<Sharing> machine = StateMachine.of(Sharing::new).value(1, Shelf.class);
+
+        Sharing unchanged = Snapshots.restarted(new Application<>(machine), machine);
+        Sharing separated = Snapshots.restarted(Snapshots.with(machine, s -> s.shelf.rows().set(0, new ArrayList<>())), machine);
+
+        assertThat(unchanged.shelf.rows().get(0)).isSameAs(unchanged.top);
+        assertThat(separated.shelf.rows().get(0)).isNotSameAs(separated.top);
+    }
+
+    @Test
+    void theAdviceForALibrarysSortedSetIsToCopyIt() {
+        assertThatThrownBy(() -> Snapshots.of(Snapshots.with(MACHINE, s -> s.sets.add(ImmutableSortedSet.of(1)))))
+                .hasMessageContaining("copy it into a JDK collection")
+                .hasMessageNotContaining("Remove the comparator");
+        assertThatThrownBy(() -> Snapshots.of(Snapshots.with(MACHINE, s -> s.sets.add(new TreeSet<>(Integer::compare)))))
+                .hasMessageContaining("Remove the comparator");
     }
 
     @Test

@@ -20,7 +20,7 @@ class SnapshotCommandTest {
                 .execute("bench", "snapshot", "--waits", "--entries=1500", "--rounds=1", "--directory=" + directory);
         assertThat(exitCode).as("%s", out).isZero();
         assertThat(out.toString().lines().skip(1))
-                .hasSize(4)
+                .hasSize(5)
                 .allMatch(line -> line.matches(".*: snapshot [0-9]+ ms, longest wait [0-9]+ ms; check [0-9]+ ms, .*"));
         assertThat(directory).isEmptyDirectory();
     }
