@@ -51,10 +51,9 @@ final class TypeAdvice {
     private static Optional<String> ofKotlin(Class<?> type) {
         return switch (type.getName()) {
             case "kotlin.Lazy" ->
-                Optional.of(
-                        "which cannot be stored: compute the property with get() = instead of by"
-                                + " lazy. In the state class itself, you can mark it with @delegate:Transient if its value never"
- + " depends on stored fields");
+                Optional.of("which cannot be stored: compute the property with get() = instead of by"
+                        + " lazy. In the state class itself, you can mark it with @delegate:Transient if its value never"
+                        + " depends on stored fields");
             case "kotlin.Pair", "kotlin.Triple" ->
                 Optional.of("which is no record: declare a @JvmRecord data class of"
                         + " your own instead, and add it with .value(NUMBER, CLASS)");

@@ -1,5 +1,12 @@
 package io.quorate.internal.format;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.collect.ImmutableList;
+import io.quorate.api.StateMachine;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -15,13 +22,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import io.quorate.api.StateMachine;
 import org.junit.jupiter.api.Test;
-import com.google.common.collect.ImmutableList;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** The copies that local callers get. */
 class CopyTest {
@@ -78,7 +79,9 @@ class CopyTest {
                 .map(one -> GenericType.of(one.getGenericType()))
                 .findFirst()
                 .orElseThrow();
-        return (T) Formats.ofCommands(MACHINE, new TypeProblems()).of(type, component).copyOf(value);
+        return (T) Formats.ofCommands(MACHINE, new TypeProblems())
+                .of(type, component)
+                .copyOf(value);
     }
 
     @Test
@@ -160,7 +163,10 @@ class CopyTest {
     void arraysAndBuffersShareNoContent() {
         int[] numbers = {1};
         BitSet[] bits = {new BitSet()};
-        ByteBuffer buffer = ByteBuffer.allocate(4).order(ByteOrder.LITTLE_ENDIAN).position(1).limit(3);
+        ByteBuffer buffer = ByteBuffer.allocate(4)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .position(1)
+                .limit(3);
         Optional<int[]> ofNumbers = copy("numbers", Optional.of(numbers));
         BitSet[] ofBits = copy("bits", bits);
         ByteBuffer ofBuffer = copy("buffer", buffer);

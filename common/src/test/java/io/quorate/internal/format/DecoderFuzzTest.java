@@ -62,7 +62,10 @@ class DecoderFuzzTest {
     @Test
     void objects() {
         Application<RandomGraph> graph = new Application<>(RandomGraph.MACHINE);
-        fuzz(SEEDS / 4 + 1, random -> Snapshots.compared(changed(graph, random)), bytes -> Snapshots.load(graph, bytes));
+        fuzz(
+                SEEDS / 4 + 1,
+                random -> Snapshots.compared(changed(graph, random)),
+                bytes -> Snapshots.load(graph, bytes));
     }
 
     @Test

@@ -1,5 +1,14 @@
 package io.quorate.internal.format;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.StateMachine;
+import io.quorate.spi.MalformedException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedList;
@@ -7,15 +16,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
-import java.nio.ByteBuffer;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import io.quorate.api.StateMachine;
-import io.quorate.spi.MalformedException;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** The bytes of notes and of plain classes, which every later release must read. */
 class NotesTest {
@@ -37,10 +38,11 @@ class NotesTest {
 
     private static final StateMachine<Book> MACHINE = StateMachine.of(Book::new).value(7, Order.class);
     private static final Application<Book> LOADING = new Application<>(MACHINE);
-    private static final String BLOCKS = "000000000000000b056c6973747301020261010000000b066f7264657273070107010000000702003703"
- + "0a07010000000100";
-    private static final String NOTES = "01c7a2c2c20b020103746f70010106636f756e7473020200056c697374730107020201000400010002"
- + "003701670200e1036cff";
+    private static final String BLOCKS =
+            "000000000000000b056c6973747301020261010000000b066f7264657273070107010000000702003703" + "0a07010000000100";
+    private static final String NOTES =
+            "01c7a2c2c20b020103746f70010106636f756e7473020200056c697374730107020201000400010002"
+                    + "003701670200e1036cff";
 
     private static Application<Book> sample() {
         return Snapshots.with(MACHINE, book -> {
@@ -81,14 +83,18 @@ class NotesTest {
     @Test
     void thisReleaseWritesTheStoredSample() {
         assertThat(HexFormat.of().formatHex(Snapshots.compared(sample()))).isEqualTo(BLOCKS);
-        assertThat(HexFormat.of().formatHex(Snapshots.of(sample()))).startsWith(BLOCKS).contains(NOTES);
+        assertThat(HexFormat.of().formatHex(Snapshots.of(sample())))
+                .startsWith(BLOCKS)
+                .contains(NOTES);
     }
 
     @Test
     void theCodesOfFlavoursNeverChange() {
-        assertThat(IntStream.range(0, Flavour.values().length).mapToObj(code -> Flavour.ofCode(code).name()))
+        assertThat(IntStream.range(0, Flavour.values().length)
+                        .mapToObj(code -> Flavour.ofCode(code).name()))
                 .startsWith(("DECLARED LIST_OF UNMODIFIABLE EMPTY SINGLETON FIXED_SIZE READ_ONLY LINKED VECTOR STACK"
-                        + " COPY_ON_WRITE CONCURRENT KOTLIN_EMPTY").split(" "));
+                                + " COPY_ON_WRITE CONCURRENT KOTLIN_EMPTY")
+                        .split(" "));
     }
 
     @Test
@@ -120,7 +126,9 @@ class NotesTest {
         for (int bit = 0; bit < valid.length * Byte.SIZE; bit++) {
             byte[] notes = valid.clone();
             notes[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
-            assertThatThrownBy(() -> load(notes)).isInstanceOf(MalformedException.class).hasMessageContaining("damaged");
+            assertThatThrownBy(() -> load(notes))
+                    .isInstanceOf(MalformedException.class)
+                    .hasMessageContaining("damaged");
         }
     }
 
@@ -145,7 +153,9 @@ class NotesTest {
     static byte[] withChecksum(byte[] notes) {
         CRC32C sum = new CRC32C();
         sum.update(notes, 0, notes.length - Integer.BYTES);
-        return ByteBuffer.wrap(notes).putInt(notes.length - Integer.BYTES, (int) sum.getValue()).array();
+        return ByteBuffer.wrap(notes)
+                .putInt(notes.length - Integer.BYTES, (int) sum.getValue())
+                .array();
     }
 
     static byte[] sampleNotes() {
@@ -162,6 +172,8 @@ class NotesTest {
         SoftArray<long[]> array = new SoftArray<>(long[]::new);
         array.drop();
 
-        assertThatThrownBy(() -> array.page(0)).isInstanceOf(OutOfMemoryError.class).hasMessageContaining("raise -Xmx");
+        assertThatThrownBy(() -> array.page(0))
+                .isInstanceOf(OutOfMemoryError.class)
+                .hasMessageContaining("raise -Xmx");
     }
 }

@@ -1,5 +1,20 @@
 package io.quorate.internal.format;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Command;
+import io.quorate.api.Context;
+import io.quorate.api.Retired;
+import io.quorate.api.Since;
+import io.quorate.api.SnapshotFormat.Frozen;
+import io.quorate.api.StateMachine;
+import io.quorate.api.StoredAs;
+import io.quorate.internal.shape.ShapeEdits;
+import io.quorate.spi.MalformedException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -8,23 +23,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import java.util.stream.IntStream;
-import java.nio.ByteBuffer;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import io.quorate.api.StateMachine;
-import io.quorate.api.Command;
-import io.quorate.api.Context;
-import io.quorate.api.Since;
-import io.quorate.api.StoredAs;
-import io.quorate.api.Retired;
-import io.quorate.api.SnapshotFormat.Frozen;
-import io.quorate.spi.MalformedException;
-import io.quorate.internal.shape.ShapeEdits;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Classes that are stored field by field. */
 class PlainClassTest {
@@ -114,7 +115,11 @@ class PlainClassTest {
             }
         });
 
-        assertThat(Stream.iterate(Snapshots.restarted(application, CHAIN).head, link -> !link.children.isEmpty(), link -> link.children.get(0)).count())
+        assertThat(Stream.iterate(
+                                Snapshots.restarted(application, CHAIN).head,
+                                link -> !link.children.isEmpty(),
+                                link -> link.children.get(0))
+                        .count())
                 .isEqualTo(50_000);
     }
 
@@ -138,7 +143,10 @@ class PlainClassTest {
 
         Owner loaded = restarted(new Owner(new Savings(3, "anna")), Owner.class, Account.class, Savings.class);
 
-        assertThat(loaded.account()).usingRecursiveComparison().withStrictTypeChecking().isEqualTo(new Savings(3, "anna"));
+        assertThat(loaded.account())
+                .usingRecursiveComparison()
+                .withStrictTypeChecking()
+                .isEqualTo(new Savings(3, "anna"));
         assertThatThrownBy(() -> restarted(new Owner(new Savings(3, "anna")), Owner.class, Account.class))
                 .hasMessageContainingAll("field all", "add .value(NUMBER, Savings.class)");
     }
@@ -313,7 +321,8 @@ class PlainClassTest {
     }
 
     private static final StateMachine<Holder> FIRST = machine(First.Item.class);
-    private static final StateMachine<Holder> SECOND = machine(Second.Item.class).version(2).value(2, Account.class);
+    private static final StateMachine<Holder> SECOND =
+            machine(Second.Item.class).version(2).value(2, Account.class);
 
     @Test
     void aNewAndARenamedFieldKeepTheBytesUntilTheyAreUsed() {
@@ -334,7 +343,9 @@ class PlainClassTest {
     @Test
     void theShapeRefusesAFieldThatWasRenamedOrAddedWithoutAMark() {
         for (Class<?> edited : List.of(Unmarked.Item.class, Inserted.Item.class)) {
-            assertThat(ShapeEdits.ofDirectory(new Application<>(FIRST).shape(), new Application<>(machine(edited)).shape()).line())
+            assertThat(ShapeEdits.ofDirectory(
+                                    new Application<>(FIRST).shape(), new Application<>(machine(edited)).shape())
+                            .line())
                     .contains("Item", "mark a new field with @Since and a renamed one with @StoredAs");
         }
     }
@@ -407,7 +418,10 @@ class PlainClassTest {
         Open open = new Open(new Savings(3, "anna"));
         ByteBuffer bytes = ByteBuffer.wrap(format.encode(open));
 
-        assertThat(format.decode(bytes.duplicate())).usingRecursiveComparison().withStrictTypeChecking().isEqualTo(open);
+        assertThat(format.decode(bytes.duplicate()))
+                .usingRecursiveComparison()
+                .withStrictTypeChecking()
+                .isEqualTo(open);
         assertThat(format.version(open)).isEqualTo(2);
         assertThat(format.version(new Open(new Account(3)))).isEqualTo(1);
         assertThat(CommandValues.of(application.shape(), bytes).values())
@@ -418,7 +432,8 @@ class PlainClassTest {
     void theCheckForNullCoversOnlyPlainClasses() {
         Open open = new Open(new Savings(3, null));
 
-        assertThat(Nulls.find(open, Set.of(Savings.class))).contains("field owner of Savings in component account of Open");
+        assertThat(Nulls.find(open, Set.of(Savings.class)))
+                .contains("field owner of Savings in component account of Open");
         assertThat(Nulls.find(open, Set.of())).as("a class with a codec").isEmpty();
         assertThat(Nulls.find(new Second.Item(), Set.of(Second.Item.class))).contains("field label of Item");
     }
@@ -477,7 +492,8 @@ class PlainClassTest {
         refuses(StateMachine.of(Static::new).value(1, Link.class), "field head", "new object in each state");
         refuses(StateMachine.of(Chain::new), "field head", "add .value(NUMBER, Link.class) to store it field by field");
         refuses(
-                machine(Account.class).value(2, Money.class, Account.class, money -> new Account(0), account -> Money.ZERO),
+                machine(Account.class)
+                        .value(2, Money.class, Account.class, money -> new Account(0), account -> Money.ZERO),
                 "the mapping of",
                 "register Money without a mapping");
     }

@@ -1,5 +1,6 @@
 package io.quorate.internal.format;
 
+import io.quorate.api.StateMachine;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -10,7 +11,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import io.quorate.api.StateMachine;
 
 /** A state in which random changes share lists, arrays, records, mapped objects and objects of plain classes in every way. */
 final class RandomGraph {
@@ -113,7 +113,10 @@ final class RandomGraph {
         }
 
         private int[] numbers() {
-            return any(() -> new int[1], () -> box().numbers, () -> node() instanceof Special it ? it.numbers : fixed.numbers);
+            return any(
+                    () -> new int[1],
+                    () -> box().numbers,
+                    () -> node() instanceof Special it ? it.numbers : fixed.numbers);
         }
 
         private Box box() {

@@ -1,9 +1,18 @@
 package io.quorate.internal.format;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
-import java.util.TreeSet;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.Retired;
+import io.quorate.api.Since;
+import io.quorate.api.StateMachine;
+import io.quorate.api.StoredAs;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,28 +29,20 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.Stack;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.Vector;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import java.util.stream.IntStream;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.ConcurrentLinkedDeque;
-import java.nio.ByteBuffer;
-import io.quorate.api.StateMachine;
-import io.quorate.api.Since;
-import io.quorate.api.StoredAs;
-import io.quorate.api.Retired;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import com.google.common.collect.ImmutableList;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 /** Each case changes a state, loads its snapshot, and expects the next use to give the same answer as without the load. */
 class SnapshotIdentityTest {
@@ -225,16 +226,37 @@ class SnapshotIdentityTest {
                             s.levels.get(0).queue.add(s.byId.get(1L));
                         },
                         s -> s.levels.get(0).queue.remove(s.byId.get(1L))),
-                same("an object without equals", s -> twice(s.tokens, new Token(1)), s -> Set.copyOf(s.tokens).size()),
-                same("a list", s -> twice(s.lists, new ArrayList<String>()), s -> s.lists.get(0).add("x")),
+                same(
+                        "an object without equals",
+                        s -> twice(s.tokens, new Token(1)),
+                        s -> Set.copyOf(s.tokens).size()),
+                same(
+                        "a list",
+                        s -> twice(s.lists, new ArrayList<String>()),
+                        s -> s.lists.get(0).add("x")),
                 same("a field's list", s -> s.lists.add(s.top), s -> s.top.add("x")),
-                same("an initial value", s -> s.records.add(s.active), s -> s.active.items().add("x")),
-                same("a part of a final field", s -> s.lists.add(s.shelf.rows().get(0)), s -> s.lists.get(0).add("x")),
+                same(
+                        "an initial value",
+                        s -> s.records.add(s.active),
+                        s -> s.active.items().add("x")),
+                same(
+                        "a part of a final field",
+                        s -> s.lists.add(s.shelf.rows().get(0)),
+                        s -> s.lists.get(0).add("x")),
                 same("an array", s -> twice(s.ints, new int[1]), s -> s.ints.get(0)[0]++),
                 same("a bit set", s -> twice(s.bits, new BitSet(0)), s -> flip(s.bits.get(0))),
-                same("a buffer", s -> twice(s.buffers, ByteBuffer.allocate(1)), s -> s.buffers.get(0).get()),
-                same("a record with an array", s -> twice(s.records, new Blob(1, new byte[2])), s -> Set.copyOf(s.records).size()),
-                same("a copying record", s -> twice(s.records, new Copying(List.of())), s -> s.record(0, Copying.class).items().add("x")),
+                same(
+                        "a buffer",
+                        s -> twice(s.buffers, ByteBuffer.allocate(1)),
+                        s -> s.buffers.get(0).get()),
+                same(
+                        "a record with an array",
+                        s -> twice(s.records, new Blob(1, new byte[2])),
+                        s -> Set.copyOf(s.records).size()),
+                same(
+                        "a copying record",
+                        s -> twice(s.records, new Copying(List.of())),
+                        s -> s.record(0, Copying.class).items().add("x")),
                 same(
                         "an omitted component",
                         s -> {
@@ -295,22 +317,56 @@ class SnapshotIdentityTest {
     @TestFactory
     Stream<DynamicTest> otherValuesKeepTheirFlavours() {
         return Stream.of(
-                same("a replaced initial value", s -> s.active = new Cart(List.of()), s -> s.active.items().add("x")),
-                same("a part of a final field", s -> s.shelf.rows().set(0, List.of()), s -> s.shelf.rows().get(0).add("x")),
-                same("an unmodifiable map", s -> s.maps.add(Collections.emptyNavigableMap()), s -> s.maps.get(0).put(1, "x")),
-                same("an unmodifiable set", s -> s.sets.add(Collections.emptyNavigableSet()), s -> s.sets.get(0).add(1)),
-                same("a concurrent map", s -> s.maps.add(new ConcurrentSkipListMap<>()), s -> s.maps.get(0).put(1, null)),
-                same("a concurrent set", s -> s.sets.add(new ConcurrentSkipListSet<>()), s -> s.sets.get(0).getClass()),
-                same("a concurrent deque", s -> s.deques.add(new ConcurrentLinkedDeque<>()), s -> s.deques.get(0).getClass()),
-                same("a linked deque", s -> s.deques.add(new LinkedList<>()), s -> s.deques.get(0).add(null)),
-                same("a read-only buffer", s -> s.buffers.add(ByteBuffer.allocate(1).asReadOnlyBuffer()), s -> s.buffers.get(0).isReadOnly()),
-                same("a list that Kotlin has built", s -> s.lists.add(kotlin.collections.CollectionsKt.build(kotlin.collections.CollectionsKt.createListBuilder())), s -> s.lists.get(0).add("x")));
+                same(
+                        "a replaced initial value",
+                        s -> s.active = new Cart(List.of()),
+                        s -> s.active.items().add("x")),
+                same(
+                        "a part of a final field",
+                        s -> s.shelf.rows().set(0, List.of()),
+                        s -> s.shelf.rows().get(0).add("x")),
+                same(
+                        "an unmodifiable map",
+                        s -> s.maps.add(Collections.emptyNavigableMap()),
+                        s -> s.maps.get(0).put(1, "x")),
+                same(
+                        "an unmodifiable set",
+                        s -> s.sets.add(Collections.emptyNavigableSet()),
+                        s -> s.sets.get(0).add(1)),
+                same(
+                        "a concurrent map",
+                        s -> s.maps.add(new ConcurrentSkipListMap<>()),
+                        s -> s.maps.get(0).put(1, null)),
+                same(
+                        "a concurrent set",
+                        s -> s.sets.add(new ConcurrentSkipListSet<>()),
+                        s -> s.sets.get(0).getClass()),
+                same(
+                        "a concurrent deque",
+                        s -> s.deques.add(new ConcurrentLinkedDeque<>()),
+                        s -> s.deques.get(0).getClass()),
+                same(
+                        "a linked deque",
+                        s -> s.deques.add(new LinkedList<>()),
+                        s -> s.deques.get(0).add(null)),
+                same(
+                        "a read-only buffer",
+                        s -> s.buffers.add(ByteBuffer.allocate(1).asReadOnlyBuffer()),
+                        s -> s.buffers.get(0).isReadOnly()),
+                same(
+                        "a list that Kotlin has built",
+                        s -> s.lists.add(kotlin.collections.CollectionsKt.build(
+                                kotlin.collections.CollectionsKt.createListBuilder())),
+                        s -> s.lists.get(0).add("x")));
     }
 
     @TestFactory
     Stream<DynamicTest> aCorrectProgramIsNotHarmed() {
         return Stream.of(
-                same("an accessor returns a view", s -> s.records.add(new Guarded(new ArrayList<>(List.of("a")))), s -> s.record(0, Guarded.class).add("x")),
+                same(
+                        "an accessor returns a view",
+                        s -> s.records.add(new Guarded(new ArrayList<>(List.of("a")))),
+                        s -> s.record(0, Guarded.class).add("x")),
                 same(
                         "a mapping returns a copy",
                         s -> {
@@ -318,9 +374,18 @@ class SnapshotIdentityTest {
                             s.bags.get(0).items.add("a");
                         },
                         s -> s.bags.get(0).items.add("x")),
-                same("a mapping returns a constant", s -> s.bags.addAll(List.of(new Bag(), new Bag())), s -> s.bags.get(0).items.add("x")),
-                same("equal lists", s -> s.lists.addAll(List.of(new ArrayList<>(), new ArrayList<>())), s -> s.lists.get(0).add("x")),
-                same("a constructor sorts its argument", s -> s.records.add(new Sorting(Arrays.asList("b", "a"))), s -> s.records),
+                same(
+                        "a mapping returns a constant",
+                        s -> s.bags.addAll(List.of(new Bag(), new Bag())),
+                        s -> s.bags.get(0).items.add("x")),
+                same(
+                        "equal lists",
+                        s -> s.lists.addAll(List.of(new ArrayList<>(), new ArrayList<>())),
+                        s -> s.lists.get(0).add("x")),
+                same(
+                        "a constructor sorts its argument",
+                        s -> s.records.add(new Sorting(Arrays.asList("b", "a"))),
+                        s -> s.records),
                 same(
                         "a constructor checks a later field's list",
                         s -> {
@@ -328,9 +393,18 @@ class SnapshotIdentityTest {
                             s.records.add(new Filled(s.top));
                         },
                         s -> s.top.add("x")),
-                same("a constructor creates a subclass", s -> s.records.add(new OwnCache(new Lru())), s -> s.record(0, OwnCache.class).entries().getClass()),
-                same("a subclass only fills its list", s -> s.lists.add(filledLinkedList()), s -> s.lists.get(0) instanceof Deque),
-                same("Kotlin's deque", s -> s.lists.add(new kotlin.collections.ArrayDeque<>()), s -> s.lists.get(0).add("x")));
+                same(
+                        "a constructor creates a subclass",
+                        s -> s.records.add(new OwnCache(new Lru())),
+                        s -> s.record(0, OwnCache.class).entries().getClass()),
+                same(
+                        "a subclass only fills its list",
+                        s -> s.lists.add(filledLinkedList()),
+                        s -> s.lists.get(0) instanceof Deque),
+                same(
+                        "Kotlin's deque",
+                        s -> s.lists.add(new kotlin.collections.ArrayDeque<>()),
+                        s -> s.lists.get(0).add("x")));
     }
 
     private static List<String> filledLinkedList() {
@@ -402,7 +476,8 @@ class SnapshotIdentityTest {
         StateMachine<Sharing> machine = StateMachine.of(Sharing::new).value(1, Shelf.class);
 
         Sharing unchanged = Snapshots.restarted(new Application<>(machine), machine);
-        Sharing separated = Snapshots.restarted(Snapshots.with(machine, s -> s.shelf.rows().set(0, new ArrayList<>())), machine);
+        Sharing separated =
+                Snapshots.restarted(Snapshots.with(machine, s -> s.shelf.rows().set(0, new ArrayList<>())), machine);
 
         assertThat(unchanged.shelf.rows().get(0)).isSameAs(unchanged.top);
         assertThat(separated.shelf.rows().get(0)).isNotSameAs(separated.top);
@@ -413,7 +488,8 @@ class SnapshotIdentityTest {
         assertThatThrownBy(() -> Snapshots.of(Snapshots.with(MACHINE, s -> s.sets.add(ImmutableSortedSet.of(1)))))
                 .hasMessageContaining("copy it into a JDK collection")
                 .hasMessageNotContaining("Remove the comparator");
-        assertThatThrownBy(() -> Snapshots.of(Snapshots.with(MACHINE, s -> s.sets.add(new TreeSet<>(Integer::compare)))))
+        assertThatThrownBy(() ->
+                        Snapshots.of(Snapshots.with(MACHINE, s -> s.sets.add(new TreeSet<>(Integer::compare)))))
                 .hasMessageContaining("Remove the comparator");
     }
 
@@ -424,7 +500,9 @@ class SnapshotIdentityTest {
         }
         StateMachine<Initial> machine = StateMachine.of(Initial::new).value(1, Cache.class);
 
-        assertThat(Snapshots.restarted(new Application<>(machine), machine).cache.entries())
+        assertThat(Snapshots.restarted(new Application<>(machine), machine)
+                        .cache
+                        .entries())
                 .isInstanceOf(Lru.class);
     }
 
@@ -478,9 +556,12 @@ class SnapshotIdentityTest {
             s.c.add(s.a.get(0));
         });
 
-        Second second = Snapshots.restarted(first, StateMachine.of(Second::new).value(1, After.class).version(2));
+        Second second = Snapshots.restarted(
+                first, StateMachine.of(Second::new).value(1, After.class).version(2));
 
-        assertThat(second.renamed.get(0)).containsExactly("x").isSameAs(second.b.get(1).items());
+        assertThat(second.renamed.get(0))
+                .containsExactly("x")
+                .isSameAs(second.b.get(1).items());
         assertThat(second.b.get(0).items()).isSameAs(List.of());
         assertThat(second.b.get(0).more()).isInstanceOf(ArrayList.class);
     }

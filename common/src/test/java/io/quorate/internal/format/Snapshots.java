@@ -1,12 +1,12 @@
 package io.quorate.internal.format;
 
-import java.util.function.Consumer;
 import io.quorate.api.SnapshotFormat.Frozen;
 import io.quorate.api.StateMachine;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.function.Consumer;
 
 /** Saves and loads states in memory. */
 final class Snapshots {

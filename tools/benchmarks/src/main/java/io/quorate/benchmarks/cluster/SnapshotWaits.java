@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.cluster;
 
-import java.util.ArrayDeque;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.Outcome;
@@ -19,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -172,14 +172,15 @@ public final class SnapshotWaits implements Closeable {
             case FLAT_RECORDS -> Users::new;
             case FLAT_BESIDE_SETS -> LeasedUsers::new;
             case LISTS, REPLACED_LISTS -> Orders::new;
- case SHARED_OBJECTS -> Book::new;
+            case SHARED_OBJECTS -> Book::new;
         };
         StateMachine<Table> machine = StateMachine.of(empty)
                 .command(1, Put.class)
                 .value(2, User.class)
                 .value(3, Lease.class)
                 .value(4, Line.class)
-                .value(5, Order.class).value(6, Bid.class);
+                .value(5, Order.class)
+                .value(6, Bid.class);
         return layout == Layout.REPLACED_LISTS ? machine.replacingValues() : machine;
     }
 
