@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import kotlin.Lazy;
 import kotlin.Metadata;
 import kotlin.Pair;
@@ -123,10 +124,10 @@ class KotlinTest {
     @Test
     void aClientMaySendNullWhereTheConstructorAcceptsIt() {
         record InJava(String note) {}
-        assertThat(Nulls.find(new Order(null))).isEmpty();
-        assertThat(Nulls.find(new Order(Collections.singletonList(null))))
+        assertThat(Nulls.find(new Order(null), Set.of())).isEmpty();
+        assertThat(Nulls.find(new Order(Collections.singletonList(null)), Set.of()))
                 .contains("an item in component notes of Order");
-        assertThat(Nulls.find(new InJava(null))).isPresent();
+        assertThat(Nulls.find(new InJava(null), Set.of())).isPresent();
     }
 
     @Test

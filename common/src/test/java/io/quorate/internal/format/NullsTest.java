@@ -14,6 +14,7 @@ import java.lang.annotation.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class NullsTest {
@@ -58,6 +59,10 @@ class NullsTest {
 
     private static final List<String> WITH_NULL = singletonList(null);
 
+    private static Optional<String> find(Object value) {
+        return Nulls.find(value, Set.of());
+    }
+
     @Test
     void anAnnotationWithAnyTargetAllowsNullInItsComponentOnly() {
         record All(
@@ -69,8 +74,8 @@ class NullsTest {
                 @OnComponent.Nullable String f,
                 @Other String plain) {}
 
-        assertThat(Nulls.find(new All(null, null, null, null, null, null, ""))).isEmpty();
-        assertThat(Nulls.find(new All("", "", "", "", "", "", null))).contains("component plain of All");
+        assertThat(find(new All(null, null, null, null, null, null, ""))).isEmpty();
+        assertThat(find(new All("", "", "", "", "", "", null))).contains("component plain of All");
     }
 
     @Test
@@ -79,15 +84,13 @@ class NullsTest {
         record Whole(@Nullable List<String> list) {}
         record Values(Optional<Map<String, List<? extends @Nullable String>>> map) {}
 
-        assertThat(Nulls.find(new Items(WITH_NULL))).isEmpty();
-        assertThat(Nulls.find(new Items(null))).contains("component list of Items");
-        assertThat(Nulls.find(new Whole(null))).isEmpty();
-        assertThat(Nulls.find(new Whole(WITH_NULL))).contains("an item in component list of Whole");
-        assertThat(Nulls.find(new Values(Optional.of(singletonMap("k", WITH_NULL)))))
-                .isEmpty();
-        assertThat(Nulls.find(new Values(Optional.of(singletonMap("k", null))))).isPresent();
-        assertThat(Nulls.find(new Values(Optional.of(singletonMap(null, WITH_NULL)))))
-                .isPresent();
+        assertThat(find(new Items(WITH_NULL))).isEmpty();
+        assertThat(find(new Items(null))).contains("component list of Items");
+        assertThat(find(new Whole(null))).isEmpty();
+        assertThat(find(new Whole(WITH_NULL))).contains("an item in component list of Whole");
+        assertThat(find(new Values(Optional.of(singletonMap("k", WITH_NULL))))).isEmpty();
+        assertThat(find(new Values(Optional.of(singletonMap("k", null))))).isPresent();
+        assertThat(find(new Values(Optional.of(singletonMap(null, WITH_NULL))))).isPresent();
     }
 
     @Test
@@ -98,11 +101,11 @@ class NullsTest {
                 @Jakarta.Nullable String[] other,
                 @Nullable byte[] bytes) {}
 
-        assertThat(Nulls.find(new Elements(new String[1]))).isEmpty();
-        assertThat(Nulls.find(new Elements(null))).isPresent();
-        assertThat(Nulls.find(new Whole(null, null, null))).isEmpty();
-        assertThat(Nulls.find(new Whole(new String[1], null, null))).isPresent();
-        assertThat(Nulls.find(new Whole(null, new String[1], null))).isPresent();
+        assertThat(find(new Elements(new String[1]))).isEmpty();
+        assertThat(find(new Elements(null))).isPresent();
+        assertThat(find(new Whole(null, null, null))).isEmpty();
+        assertThat(find(new Whole(new String[1], null, null))).isPresent();
+        assertThat(find(new Whole(null, new String[1], null))).isPresent();
     }
 
     @Test
@@ -110,9 +113,9 @@ class NullsTest {
         record Boxes(Box<@Nullable String> loose, @Nullable Box<String> strict) {}
         Box<String> empty = new Box<>(null, WITH_NULL);
 
-        assertThat(Nulls.find(new Boxes(empty, null))).isEmpty();
-        assertThat(Nulls.find(new Boxes(empty, empty))).contains("component value of Box in component strict of Boxes");
-        assertThat(Nulls.find(new Boxes(new Box<>("", null), null))).isPresent();
+        assertThat(find(new Boxes(empty, null))).isEmpty();
+        assertThat(find(new Boxes(empty, empty))).contains("component value of Box in component strict of Boxes");
+        assertThat(find(new Boxes(new Box<>("", null), null))).isPresent();
     }
 
     static final class State {}
