@@ -65,9 +65,11 @@ class NotesBesideReleaseTest {
             assertThat(restart(n2, old)).startsWith("0 of ");
             cluster.assertStatesAreEqual(present, 1);
 
-            letDownload(n1, present, List.of(n2, n3));
-            assertThat(n1.ask("shared")).startsWith("0 of ");
-            cluster.assertStatesAreEqual(present, 1);
+            if (cluster.application().isStored()) { // Only at the deep level, because each download takes seconds.
+                letDownload(n1, present, List.of(n2, n3));
+                assertThat(n1.ask("shared")).startsWith("0 of ");
+                cluster.assertStatesAreEqual(present, 1);
+            }
         }
     }
 
