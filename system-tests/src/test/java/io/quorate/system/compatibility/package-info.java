@@ -33,6 +33,7 @@
  *   <li>{@code SameLogTest}: the current build replays the baseline's log, with the same results and the same state. It
  *       then leads and writes in a mixed cluster, and its node is rolled back. {@code SameSnapshotsTest} compares snapshots.
  *   <li>{@code ReleasedDataTest}: the baseline opens the directories and backups of the current build.
+ *   <li>{@code NotesBesideReleaseTest}: the baseline downloads and opens snapshots of a state with shared values.
  *   <li>{@code ReleasedClientTest}: remote clients work with nodes of the other build.
  *   <li>{@code NewRulesUpgradeTest}, {@code UpgradeDuringChangeTest} (deep): an upgrade also adds a migration and
  *       {@code failingAlone}, or interrupts a membership change.
