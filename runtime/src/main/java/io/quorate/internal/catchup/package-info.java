@@ -15,9 +15,10 @@
  *    | <---------------------- Done(name) ----|  to all members: the snapshot and the log after it are free again
  * }</pre>
  *
- * <p>The name covers the bytes that replicas compare. A donor whose snapshot also has notes sends {@code HasNotes} before each
+ * <p>The name covers the bytes that replicas compare. A donor sends {@code HasNotes} before its
  * offer, with a second name for all its bytes. The receiver chooses the notes of one donor. It fetches the bytes before them
- * from all donors, and the rest from those with the same notes. If these donors fail, it begins again with other notes.
+ * from all donors, and the rest from those with the same notes. If these donors fail, it begins again with other notes. It
+ * does without notes only if the offering member has none, and all running members have answered that they have none either.
  *
  * <p>This package ends with the published snapshot. {@code FetchedSnapshots} receives it.
  *

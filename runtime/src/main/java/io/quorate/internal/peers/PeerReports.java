@@ -288,6 +288,11 @@ public final class PeerReports implements Component {
         return now > SILENT_TICKS && !hasReported(member, SILENT_TICKS);
     }
 
+    /** True if a member reports to this node and hears it, or if this node has only just started. */
+    public boolean mayAnswer(Member member) {
+        return now <= SILENT_TICKS || (!isSilent(member) && report(member).isPresent() && !isUnheardBy(member));
+    }
+
     /**
      * Describes the voters that are missing for a decision. Without a leader, a prepare quorum is needed, too.
      *

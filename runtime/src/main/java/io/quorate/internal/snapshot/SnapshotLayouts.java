@@ -18,8 +18,8 @@ import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 
 /**
- * Knows which bytes of the published snapshots are notes. It learns this from the stored bytes, in the same way for a snapshot
- * that this replica has written, downloaded or found at its start. Any thread may call it.
+ * Knows which bytes of the published snapshots are notes. It learns this from a donor, or from the stored bytes of a
+ * snapshot that this replica has written or found at its start. Any thread may call it.
  */
 public final class SnapshotLayouts {
     private static final GuardedLogger LOG = new GuardedLogger(SnapshotLayouts.class);
@@ -51,12 +51,19 @@ public final class SnapshotLayouts {
         return expectsNotes;
     }
 
-    /** Examines a published snapshot, and reads all of it if it has notes. Runs on the lane for snapshots. */
+    /** Notes a layout, so that its snapshot need not be read again. */
+    public void add(SnapshotLayout layout) {
+        if (layout.hasNotes()) {
+            withNotes.put(layout.whole(), layout);
+        }
+    }
+
+    /** Examines a published snapshot, and reads all of it if it has notes whose place is not known yet. Runs on the lane for snapshots. */
     public void examine(Snapshot snapshot) {
         try {
             Optional<NotesPlace> place = finder.find(new StoredStream(store, snapshot).source());
-            if (place.isPresent()) {
-                withNotes.put(snapshot, measure(snapshot, place.get()));
+            if (place.isPresent() && !withNotes.containsKey(snapshot)) {
+                add(measure(snapshot, place.get()));
             }
             unreadable.remove(snapshot);
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
@@ -78,16 +85,16 @@ public final class SnapshotLayouts {
     private SnapshotLayout measure(Snapshot snapshot, NotesPlace notes) throws IOException {
         StoredStream in = new StoredStream(store, snapshot);
         Checksum checksum = new CRC32C();
-        add(in, notes.from(), checksum);
+        update(in, notes.from(), checksum);
         in.skipNBytes(notes.to() - notes.from());
-        add(in, snapshot.length() - notes.to(), checksum);
+        update(in, snapshot.length() - notes.to(), checksum);
         in.verify();
         long length = snapshot.length() - (notes.to() - notes.from());
         return new SnapshotLayout(
                 snapshot, new Snapshot(snapshot.mark(), length, (int) checksum.getValue()), notes.from());
     }
 
-    private static void add(InputStream in, long length, Checksum checksum) throws IOException {
+    private static void update(InputStream in, long length, Checksum checksum) throws IOException {
         byte[] piece = new byte[StoredStream.PIECE];
         for (long left = length; left > 0; left -= piece.length) {
             checksum.update(piece, 0, in.readNBytes(piece, 0, (int) Math.min(left, piece.length)));
@@ -99,6 +106,11 @@ public final class SnapshotLayouts {
         return waiting.contains(snapshot)
                 ? Optional.empty()
                 : Optional.of(withNotes.getOrDefault(snapshot, SnapshotLayout.withoutNotes(snapshot)));
+    }
+
+    /** True until the layout of the snapshot that was found at the start is known. */
+    public boolean isExamining(Mark mark) {
+        return waiting.stream().anyMatch(snapshot -> snapshot.mark().equals(mark));
     }
 
     /** Returns the name that replicas compare; empty if it is not known. */

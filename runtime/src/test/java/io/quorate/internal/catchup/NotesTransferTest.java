@@ -3,15 +3,19 @@ package io.quorate.internal.catchup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
+import io.quorate.internal.catchup.TransferNet.Sent;
 import io.quorate.internal.format.NotesPlace;
 import io.quorate.internal.wire.RuntimeMessage.Chunk;
+import io.quorate.internal.wire.RuntimeMessage.Gone;
 import io.quorate.internal.wire.RuntimeMessage.HasNotes;
 import io.quorate.spi.ReconfigurationPolicy.Donors;
 import io.quorate.spi.Snapshot;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Node n1 is lagging. Nodes n2 and n3 have equal snapshots with different notes, or none, and n2 offers its own. */
@@ -21,6 +25,7 @@ class NotesTransferTest {
 
     private TransferNet net = new TransferNet(1, "n1", "n2", "n3");
     private int notesAt = COMPARED.length;
+    private boolean expectsNotes = true;
 
     private byte[] withNotes(int length) {
         return ByteBuffer.allocate(COMPARED.length + length)
@@ -41,7 +46,7 @@ class NotesTransferTest {
 
     private byte[] download(String offering) {
         TransferNode receiver = net.node("n1");
-        receiver.catalog.layouts().findWith(source -> Optional.empty(), true);
+        receiver.catalog.layouts().findWith(source -> Optional.empty(), expectsNotes);
         assertThat(net.runUntil(offering, "n1", () -> !receiver.fetched.isEmpty(), 120 * SECOND))
                 .as(() -> receiver.transfers.progress().orElse("no download"))
                 .isTrue();
@@ -77,6 +82,7 @@ class NotesTransferTest {
     @ValueSource(ints = {40_300, 10_001, 0})
     void aNodeThatKnowsNoNotesGetsTheComparedBytes(int offset) {
         notesAt = offset;
+        expectsNotes = false;
         publish("n2", 5_000);
         publish("n3", 7_000);
         net.road = sent -> sent.message() instanceof HasNotes ? null : sent;
@@ -120,11 +126,96 @@ class NotesTransferTest {
     }
 
     @Test
-    void aDonorThatNeverDeliversItsNotesDoesNotPreventTheDownload() {
+    void notesThatHaveDecayedOnTheirDonorsDiskDoNotPreventTheDownload() {
         publish("n2", 0);
         publish("n3", 7_000);
-        net.road = sent -> sent.message() instanceof Chunk chunk && chunk.offset() >= notesAt ? null : sent;
+        net.node("n3").store.contents.values().forEach(bytes -> bytes[notesAt]++);
 
         assertThat(download("n2")).isEqualTo(COMPARED);
+    }
+
+    @Test
+    void aDownloadedSnapshotIsNotReadAgainToFindItsComparedName() {
+        publish("n2", 5_000);
+        download("n2");
+        Snapshot whole = net.node("n1").fetched.get(0);
+
+        assertThat(net.node("n1").catalog.named(whole))
+                .isEqualTo(net.node("n2").catalog.named(whole));
+    }
+
+    /** Loses the messages of a kind for half a minute. */
+    private void delay(Predicate<Sent> kind) {
+        net.road = sent -> net.now() < 30 * SECOND && kind.test(sent) ? null : sent;
+    }
+
+    private static boolean isNotesOf(String donor, Sent sent) {
+        return sent.from().text().equals(donor)
+                && sent.message() instanceof Chunk chunk
+                && chunk.offset() >= COMPARED.length;
+    }
+
+    @Test
+    void aRunningMemberIsAwaitedHoweverLateItAnswers() {
+        publish("n2", 0);
+        publish("n3", 7_000);
+        delay(sent -> sent.from().text().equals("n3"));
+
+        assertThat(download("n2")).isEqualTo(withNotes(7_000));
+    }
+
+    @Test
+    void aRunningMemberIsAwaitedHoweverLateItDeliversItsNotes() {
+        publish("n2", 0);
+        publish("n3", 7_000);
+        delay(sent -> isNotesOf("n3", sent));
+
+        assertThat(download("n2")).isEqualTo(withNotes(7_000));
+    }
+
+    @Test
+    void anOfferWhoseNotesWereNotAnnouncedDoesNotCountAsOneWithout() {
+        publish("n2", 5_000);
+        delay(sent -> sent.message() instanceof HasNotes);
+
+        assertThat(download("n2")).isEqualTo(withNotes(5_000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberThatIsDownOrLacksTheSnapshotDoesNotPreventTheDownload(boolean isUp) {
+        publish("n2", 0);
+        net.node("n3").up = isUp;
+
+        assertThat(download("n2")).isEqualTo(COMPARED);
+    }
+
+    @Test
+    void aDonorThatDiesBeforeItDeliversItsNotesDoesNotPreventTheDownload() {
+        publish("n2", 0);
+        publish("n3", 7_000);
+        net.road = sent -> {
+            net.node("n3").up &= !isNotesOf("n3", sent);
+            return sent;
+        };
+
+        assertThat(download("n2")).isEqualTo(COMPARED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n2, 5000, 7000, false", "n2, 5000, 7000, true", "n3, 0, 0, false", "n3, 0, 0, true"})
+    void aDonorWithDamagedNotesDoesNotPreventTheDownload(String donor, int offered, int expected, boolean isReadable) {
+        publish("n2", offered);
+        publish("n3", 7_000);
+        net.road = sent -> isNotesOf(donor, sent) && sent.message() instanceof Chunk chunk
+                ? new Sent(
+                        sent.from(),
+                        sent.to(),
+                        isReadable
+                                ? new Chunk(chunk.snapshot(), chunk.offset(), ~chunk.checksum(), chunk.bytes())
+                                : new Gone(chunk.snapshot()))
+                : sent;
+
+        assertThat(download("n2")).isEqualTo(withNotes(expected));
     }
 }

@@ -66,7 +66,8 @@ final class TransferNode {
                 new SnapshotTransfers.Calls(
                         (to, message) -> net.send(new TransferNet.Sent(id, to, (OfSnapshot) message)),
                         this::published,
-                        () -> wanted++));
+                        () -> wanted++,
+                        node -> net.nodes.get(node).up));
     }
 
     void settings(TransferSettings other) {
