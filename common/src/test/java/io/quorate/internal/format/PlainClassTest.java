@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -426,6 +427,58 @@ class PlainClassTest {
         assertThat(format.version(new Open(new Account(3)))).isEqualTo(1);
         assertThat(CommandValues.of(application.shape(), bytes).values())
                 .contains(Map.of("account", Map.of("owner", "anna", "rank", 3)));
+    }
+
+    abstract static class Base<T> {
+        T key;
+
+        @Since(2)
+        int limit;
+    }
+
+    static final class Named extends Base<String> implements Any {}
+
+    interface Retyped {
+        final class Named extends Base<UUID> implements Any {}
+    }
+
+    record Put(Named named) implements Command<Holder, Void> {
+        @Override
+        public Void apply(Holder state, Context context) {
+            return null;
+        }
+    }
+
+    private static final StateMachine<Holder> PUTTING =
+            machine(Named.class).command(2, Put.class).version(2);
+
+    @Test
+    void anInheritedFieldNeedsItsVersion() {
+        CommandFormat format = new Application<>(PUTTING).commands();
+        Put put = new Put(new Named());
+
+        assertThat(format.version(put)).isEqualTo(1);
+        put.named.limit = 1;
+        assertThat(format.version(put)).isEqualTo(2);
+    }
+
+    @Test
+    void theShapeHasTheTypeThatASubclassGivesToAnInheritedField() {
+        Application<Holder> application = new Application<>(PUTTING);
+        Put put = new Put(new Named());
+        put.named.key = "k";
+        put.named.limit = 1;
+
+        assertThat(ShapeEdits.ofDirectory(
+                                new Application<>(machine(Named.class).version(2)).shape(),
+                                new Application<>(machine(Retyped.Named.class).version(2)).shape())
+                        .line())
+                .contains("key", "String", "UUID");
+        assertThat(CommandValues.of(
+                                application.shape(),
+                                ByteBuffer.wrap(application.commands().encode(put)))
+                        .values())
+                .contains(Map.of("named", Map.of("key", "k", "limit", 1)));
     }
 
     @Test
