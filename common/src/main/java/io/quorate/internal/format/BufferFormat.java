@@ -57,10 +57,17 @@ final class BufferFormat implements PartsFormat {
 
     /** Copies a buffer up to its limit, with its position and its byte order. */
     static ByteBuffer copyOf(ByteBuffer buffer) {
-        ByteBuffer copy =
-                ByteBuffer.allocate(buffer.limit()).put(buffer.duplicate().rewind());
-        copy.position(buffer.position());
-        return (buffer.isReadOnly() ? copy.asReadOnlyBuffer() : copy).order(buffer.order());
+        ByteBuffer copy = writable(buffer, buffer.limit());
+        return buffer.isReadOnly() ? copy.asReadOnlyBuffer().order(buffer.order()) : copy;
+    }
+
+    /** Copies the first bytes of a buffer, which reach at least to its limit. */
+    static ByteBuffer writable(ByteBuffer buffer, int bytes) {
+        return ByteBuffer.allocate(bytes)
+                .put(buffer.duplicate().clear().limit(bytes))
+                .position(buffer.position())
+                .limit(buffer.limit())
+                .order(buffer.order());
     }
 
     @Override

@@ -26,7 +26,9 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.Stack;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -99,6 +101,18 @@ class SnapshotIdentityTest {
         Sorting {
             Collections.sort(items);
             items = List.copyOf(items);
+        }
+    }
+
+    /** Its constructor accepts none of the values that it keeps. */
+    record Sealing(SortedMap<String, List<List<String>>> rows, Optional<List<String>> names, ByteBuffer data) {
+        Sealing {
+            rows.values().forEach(row -> row.forEach(Collections::sort));
+            rows.replaceAll((key, row) -> row.stream().map(List::copyOf).toList());
+            rows = Collections.unmodifiableSortedMap(rows);
+            names.ifPresent(Collections::sort);
+            names = names.map(List::copyOf);
+            data = ByteBuffer.wrap(data.array().clone()).asReadOnlyBuffer();
         }
     }
 
@@ -177,7 +191,8 @@ class SnapshotIdentityTest {
             .value(12, Blob.class)
             .value(13, Shelf.class)
             .value(14, Cache.class)
-            .value(15, OwnCache.class);
+            .value(15, OwnCache.class)
+            .value(16, Sealing.class);
 
     private static BagData store(Bag bag) {
         return new BagData(bag.items.isEmpty() ? NO_ITEMS : List.copyOf(bag.items));
@@ -385,6 +400,13 @@ class SnapshotIdentityTest {
                 same(
                         "a constructor sorts its argument",
                         s -> s.records.add(new Sorting(Arrays.asList("b", "a"))),
+                        s -> s.records),
+                same(
+                        "a constructor changes what is nested in its arguments",
+                        s -> s.records.add(new Sealing(
+                                new TreeMap<>(Map.of("k", List.of(Arrays.asList("b", "a")))),
+                                Optional.of(Arrays.asList("d", "c")),
+                                ByteBuffer.wrap(new byte[] {1, 2}))),
                         s -> s.records),
                 same(
                         "a constructor checks a later field's list",
