@@ -17,6 +17,8 @@ import kotlin.Pair;
 import kotlin.Unit;
 import kotlin.collections.ArrayDeque;
 import kotlin.jvm.JvmRecord;
+import org.jetbrains.annotations.NotNull;
+import org.jetbrains.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Imitates the output of the Kotlin compiler. The tests in {@code examples/applications/kotlin} use the compiler itself. */
@@ -128,6 +130,25 @@ class KotlinTest {
         assertThat(Nulls.find(new Order(Collections.singletonList(null)), Set.of()))
                 .contains("an item in component notes of Order");
         assertThat(Nulls.find(new InJava(null), Set.of())).isPresent();
+    }
+
+    @Metadata
+    static class Person {
+        @NotNull
+        String name = "n";
+
+        @Nullable
+        String note;
+    }
+
+    @Test
+    void aClientMaySendNullOnlyInTheNullableFieldsOfAPlainClass() {
+        class Customer extends Person {}
+        Person person = new Customer();
+
+        assertThat(Nulls.find(person, Set.of(Customer.class))).isEmpty();
+        person.name = null;
+        assertThat(Nulls.find(person, Set.of(Customer.class))).contains("field name of Customer");
     }
 
     @Test
