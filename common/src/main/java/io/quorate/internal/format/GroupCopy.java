@@ -29,7 +29,7 @@ record GroupCopy(Class<?> type, ValueFormat item, Groups.Creator creator, Copier
             return group;
         }
         Flavour flavour = Flavour.of(group, type);
-        if (type == List.class) {
+        if (type == List.class || type == ArrayList.class) {
             List<Object> items = new ArrayList<>((Collection<?>) group);
             if (!item.isImmutable()) {
                 items.replaceAll(one -> copier.copy(item, one));

@@ -26,16 +26,20 @@ final class ResultCopier {
     /** Never throws, because only one replica makes the copy, and the command has had its effect. The result may be null. */
     Object copy(Object result) {
         try {
-            return isNeeded ? format.copyOf(result) : result;
+            return isNeeded ? new Copier(this::warn).copy(format, result) : result;
         } catch (Throwable e) {
-            if (!hasWarned.getAndSet(true)) {
-                LOG.warn(
-                        "a result of {} cannot be copied ({}), so its local caller gets the original. Return a smaller"
-                                + " or less deeply nested value, or one that shares nothing mutable with the state",
-                        request.getName(),
-                        e.getClass().getName());
-            }
+            warn(e.getClass().getName());
             return result;
+        }
+    }
+
+    private void warn(String reason) {
+        if (!hasWarned.getAndSet(true)) {
+            LOG.warn(
+                    "a result of {} cannot be copied in full ({}), so its local caller gets objects of the state. Return"
+                            + " a value that a remote client could get, or one that shares nothing mutable with the state",
+                    request.getName(),
+                    reason);
         }
     }
 }

@@ -72,16 +72,17 @@ class CopyTest {
             .value(4, Mapped.class, Integer.class, it -> Objects.checkIndex(it.value, 9), Mapped::new)
             .value(5, Loop.class);
 
+    private final List<String> failures = new ArrayList<>();
+
     @SuppressWarnings("unchecked") // A copy has the declared type.
-    private static <T> T copy(String component, T value) {
+    private <T> T copy(String component, T value) {
         GenericType type = Arrays.stream(Types.class.getRecordComponents())
                 .filter(one -> one.getName().equals(component))
                 .map(one -> GenericType.of(one.getGenericType()))
                 .findFirst()
                 .orElseThrow();
-        return (T) Formats.ofCommands(MACHINE, new TypeProblems())
-                .of(type, component)
-                .copyOf(value);
+        return (T) new Copier(failures::add)
+                .copy(Formats.ofCommands(MACHINE, new TypeProblems()).of(type, component), value);
     }
 
     @Test
@@ -130,6 +131,15 @@ class CopyTest {
     }
 
     @Test
+    void aLongListThatManyEntriesShareIsCopiedOnce() {
+        List<String> shared = new ArrayList<>(Collections.nCopies(1000, "x"));
+
+        Map<String, List<String>> copy = copy("lists", Map.of("a", shared, "b", shared));
+
+        assertThat(copy.get("a")).isNotSameAs(shared).isSameAs(copy.get("b"));
+    }
+
+    @Test
     void aValueThatCannotBeCopiedLeavesNothingElseLive() {
         List<Mapped> live = new ArrayList<>(List.of(new Mapped(-1), new Mapped(1)));
 
@@ -138,6 +148,7 @@ class CopyTest {
         assertThat(copy).isNotSameAs(live);
         assertThat(copy.get(0)).isSameAs(live.get(0));
         assertThat(copy.get(1)).isNotSameAs(live.get(1)).hasFieldOrPropertyWithValue("value", 1);
+        assertThat(failures).containsExactly(IndexOutOfBoundsException.class.getName());
     }
 
     @Test
@@ -187,5 +198,6 @@ class CopyTest {
         loop.next.addAll(List.of(loop, loop));
 
         assertThat(copy("loop", loop).next != loop.next).isTrue();
+        assertThat(failures).containsOnly("it contains itself");
     }
 }
