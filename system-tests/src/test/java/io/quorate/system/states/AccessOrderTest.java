@@ -311,6 +311,39 @@ class AccessOrderTest {
         assertThat(order.getNow(null).orThrow()).isEqualTo("abc");
     }
 
+    @Test
+    @SuppressWarnings("unchecked")
+    void aDownloadedSnapshotThatHasReplacedTheLogAlsoReplacesTheRebuild() {
+        SimSetup usual = SimSetup.of(Quorate.with().protocol("raft"), 1);
+        SimSetup setup = usual.withSnapshots(new SnapshotPolicy(10, 1 << 20, 10, 0, 0, 20, 1 << 30), usual.transfers());
+        SimCluster sim = new SimCluster(setup, Optional.of(machine));
+        Function<String, Replica<Cache>> replicas =
+                name -> (Replica<Cache>) (Replica<?>) sim.replica(name).orElseThrow();
+        sim.runFor(6_000);
+        String leader = sim.leader().orElseThrow();
+        String lagging = sim.others(leader).get(0);
+        for (int i = 0; i < 63; i++) {
+            replicas.apply(leader).propose(new Put(Character.toString('a' + i % 3)));
+            sim.runFor(100);
+            if (i == 2) {
+                sim.isolate(lagging);
+            }
+        }
+        node(sim, lagging).hangApplier(4_000_000);
+        var guilty = replicas.apply(lagging).read(cache -> cache.entries.get("a"), Consistency.LOCAL);
+        var innocent = replicas.apply(lagging).read(Cache::order, Consistency.LOCAL);
+        sim.heal();
+        sim.runFor(15_000);
+
+        assertThat(guilty).isCompletedExceptionally();
+        assertThat(index(innocent))
+                .as("the index that the waiting read has seen")
+                .isGreaterThan(50);
+        var order = replicas.apply(lagging).read(cache -> cache.order() + cache.puts);
+        sim.runFor(1_000);
+        assertThat(order.getNow(null).orThrow()).isEqualTo("abc63");
+    }
+
     private static long index(CompletableFuture<Outcome<String>> call) {
         return ((Outcome.Decided<String>) call.getNow(null)).index();
     }

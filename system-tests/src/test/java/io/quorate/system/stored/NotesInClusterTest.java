@@ -25,6 +25,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the notes of a snapshot through a cluster. {@link ExchangeSimulationTest} covers backups, replacements and undone commands. */
 class NotesInClusterTest {
@@ -104,6 +106,29 @@ class NotesInClusterTest {
         assertThat(cluster.names().stream().map(this::shared)).containsExactly(0L, (long) COMMANDS, (long) COMMANDS);
         assertThat(cluster.names()).noneMatch(this::hasAlarm);
         assertThat(SimInternals.admin(cluster, "n1").check().isEqual()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMemberThatIsDownOrDeafDoesNotPreventADownloadWithoutNotes(boolean isDeaf) {
+        start();
+        cluster.names().forEach(node -> replica(node).read(lists -> lists.copies = true));
+        cluster.crash("n3");
+        share();
+        String other = cluster.others("n3", cluster.leader().orElseThrow()).get(0);
+        if (isDeaf) {
+            cluster.cutOneWay("n3", other);
+        } else {
+            cluster.crash(other);
+        }
+
+        cluster.restart("n3");
+
+        await(
+                "a download",
+                () -> cluster.replicaStatus("n3")
+                        .filter(now -> now.snapshot() > COMMANDS / 2)
+                        .isPresent());
     }
 
     @Test
