@@ -7,6 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.StartException;
+import io.quorate.internal.shape.Shape;
 import io.quorate.spi.LogStorage;
 import io.quorate.storage.file.FileLogStorage;
 import io.quorate.storage.file.RealDisk;
@@ -181,9 +182,8 @@ class DisasterTest {
 
         ends(ExitCode.FAILED, "restore", damaged(file), "-c", restored.file("n2"));
         keptTypes("copy/n2");
-        assertThat(ends(ExitCode.UNUSABLE, "restore", file, "-c", restored.file("n2"))
-                        .err())
-                .contains("unfinished restore of another backup");
+        ends(ExitCode.OK, "restore", file, "-c", restored.file("n2"));
+        assertThat(types("copy/n2")).contains(Shape.NONE.text().getBytes(StandardCharsets.UTF_8));
     }
 
     private LogStorage opened(String name) throws IOException {
