@@ -17,6 +17,7 @@ import kotlin.Pair;
 import kotlin.Unit;
 import kotlin.collections.ArrayDeque;
 import kotlin.jvm.JvmRecord;
+import org.intellij.lang.annotations.Pattern;
 import org.jetbrains.annotations.NotNull;
 import org.jetbrains.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -137,6 +138,7 @@ class KotlinTest {
         @NotNull
         String name = "n";
 
+        @Pattern(".*")
         @Nullable
         String note;
     }
