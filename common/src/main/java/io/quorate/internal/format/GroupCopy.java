@@ -25,7 +25,7 @@ record GroupCopy(Class<?> type, ValueFormat item, Groups.Creator creator, Copier
     Object of(Object group) {
         if (group instanceof Optional<?> optional) {
             return optional.map(content -> copier.copy(item, content));
-        } else if (item.isImmutable() && Flavour.isFrozen(group)) {
+        } else if (item.isImmutable() && Immutability.isFrozen(group.getClass())) {
             return group;
         }
         Flavour flavour = Flavour.of(group, type);

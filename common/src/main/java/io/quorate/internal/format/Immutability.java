@@ -1,15 +1,29 @@
 package io.quorate.internal.format;
 
-import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** Recognizes the classes whose objects cannot change. In doubt, a class is mutable. */
 final class Immutability {
+    /** A regular expression for the immutable and the persistent collections of well-known libraries. */
+    static final String PERSISTENT = "(?!.*Builder)((com.google.common.collect|org.eclipse.collections)..*Immutable.*"
+            + "|kotlinx.collections.immutable..*Persistent.+|(org.pcollections|io.vavr.collection).\\w+)";
+
+    private static final ClassValue<Boolean> FROZEN = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return type.getName()
+                    .matches(
+                            "java.util.(ImmutableCollections.+|Collections.(Empty|Singleton).+)|kotlin.collections.Empty.+|"
+                                    + PERSISTENT);
+        }
+    };
+
     private static final ClassValue<Boolean> IMMUTABLE = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
@@ -28,7 +42,20 @@ final class Immutability {
         return IMMUTABLE.get(type);
     }
 
-    /** True if, in addition, the class declares {@code equals}, so that only {@code ==} can tell an object from its copy. */
+    /** True for a collection whose items are fixed for good, unlike those of an unmodifiable view. */
+    static boolean isFrozen(Class<?> collection) {
+        return FROZEN.get(collection);
+    }
+
+    /** True for such a collection if its declared items cannot change either. */
+    static boolean isDeeplyFrozen(GenericType collection) {
+        List<GenericType> items = Groups.itemTypes(collection);
+        return isFrozen(collection.raw())
+                && !items.isEmpty()
+                && items.stream().allMatch(item -> isDeeplyFrozen(item) || isFixed(item.raw(), new HashSet<>()));
+    }
+
+    /** True for an immutable class that declares {@code equals}, so that only {@code ==} can tell an object from its copy. */
     static boolean isValue(Class<?> type) {
         try {
             return isImmutable(type) && type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
@@ -44,14 +71,15 @@ final class Immutability {
         }
         boolean isFixed = Reflection.lineage(type).stream()
                 .flatMap(one -> Arrays.stream(one.getDeclaredFields()))
-                .allMatch(field -> Modifier.isStatic(field.getModifiers()) || isFixed(field, around));
+                .allMatch(field -> Modifier.isStatic(field.getModifiers())
+                        || (Modifier.isFinal(field.getModifiers()) && isFixed(field.getType(), around)));
         around.remove(type);
         return isFixed;
     }
 
-    private static boolean isFixed(Field field, Set<Class<?>> around) {
-        Class<?> type = field.getType();
-        if (!Modifier.isFinal(field.getModifiers()) || isBuffer(type)) {
+    /** True if no value of a declared type can change. */
+    private static boolean isFixed(Class<?> type, Set<Class<?>> around) {
+        if (isBuffer(type)) {
             return false;
         }
         return type.isEnum()

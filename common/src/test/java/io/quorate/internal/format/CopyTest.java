@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSortedMap;
 import io.quorate.api.StateMachine;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -63,6 +64,9 @@ class CopyTest {
             Optional<int[]> numbers,
             BitSet[] bits,
             ByteBuffer buffer,
+            Map<String, Flat> index,
+            ImmutableList<Flat> library,
+            ImmutableList<Counter> libraryOfCounters,
             Loop loop) {}
 
     private static final StateMachine<Object> MACHINE = StateMachine.of(Object::new)
@@ -70,7 +74,8 @@ class CopyTest {
             .value(2, Cart.class)
             .value(3, Counter.class)
             .value(4, Mapped.class, Integer.class, it -> Objects.checkIndex(it.value, 9), Mapped::new)
-            .value(5, Loop.class);
+            .value(5, Loop.class)
+            .value(6, ImmutableList.class, Integer.class, List::size, size -> ImmutableList.of());
 
     private final List<String> failures = new ArrayList<>();
 
@@ -94,6 +99,17 @@ class CopyTest {
         assertThat(copy("flat", flat)).isSameAs(flat);
         assertThat(copy("flats", frozen)).isSameAs(frozen);
         assertThat(copy("flats", live)).isNotSameAs(live).singleElement().isSameAs(flat);
+    }
+
+    @Test
+    void aLibrarysImmutableCollectionIsCopiedOnlyIfItsItemsCanChange() {
+        Map<String, Flat> index = ImmutableSortedMap.of("a", new Flat(1));
+        List<Flat> flats = ImmutableList.of(new Flat(1));
+        List<Counter> counters = ImmutableList.of(new Counter());
+
+        assertThat(copy("index", index)).isSameAs(index);
+        assertThat(copy("library", flats)).isSameAs(flats);
+        assertThat(copy("libraryOfCounters", counters)).isNotSameAs(counters);
     }
 
     @Test
