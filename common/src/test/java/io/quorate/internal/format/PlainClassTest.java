@@ -530,6 +530,23 @@ class PlainClassTest {
                 .hasMessageContainingAll(parts);
     }
 
+    static final class Root {
+        long count;
+        final ArrayList<Leaf> leaves = new ArrayList<>();
+    }
+
+    static final class Leaf {
+        Root owner;
+    }
+
+    @Test
+    void noObjectMayReferToTheStateItself() {
+        refuses(
+                StateMachine.of(Root::new).value(1, Leaf.class).value(2, Root.class),
+                "Root is also a plain class",
+                "pass the state");
+    }
+
     @Test
     void theStartRefusesWhatASnapshotWouldLose() {
         Link constant = new Link();
