@@ -94,7 +94,7 @@ record Answer(Outcome outcome, boolean isError, String text, Map<String, ?> valu
                 check.digests().containsValue(StateReports.DAMAGED)
                         ? "a database is damaged or cannot be read: the status of its member has the reason, and what to do"
                         : "states differ: apply or save of the state machine is not deterministic, or the nodes run different"
-                                + " releases, or a snapshot has not restored the state (a shared object, or a change in place despite replacingValues()),"
+                                + " releases, or a snapshot has not restored the state (a change in place despite replacingValues(), or a snapshot of Quorate 0.9.0),"
                                 + " or a database is damaged or was changed by another program. A store that exports files must override inspect";
             default ->
                 "not all members have answered: the others are down or lagging; try again."
