@@ -430,11 +430,12 @@ class SnapshotIdentityTest {
     }
 
     private static List<String> filledLinkedList() {
-        return new LinkedList<>() {
-            {
+        class Initialized extends LinkedList<String> {
+            Initialized() {
                 List.of("a", "b").forEach(item -> add(item));
             }
-        };
+        }
+        return new Initialized();
     }
 
     @Test
