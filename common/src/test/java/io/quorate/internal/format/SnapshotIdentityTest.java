@@ -544,6 +544,26 @@ class SnapshotIdentityTest {
     }
 
     @Test
+    void aConstructorThatSortsStillGetsTheClassOfAMapping() {
+        record Mixed(List<String> sorted, ImmutableList<String> mapped) {
+            Mixed {
+                Collections.sort(sorted);
+                sorted = List.copyOf(sorted);
+            }
+        }
+        class Single {
+            Mixed mixed;
+        }
+        StateMachine<Single> machine = StateMachine.of(Single::new)
+                .value(1, Mixed.class)
+                .value(2, ImmutableList.class, String.class, list -> (String) list.get(0), ImmutableList::of);
+        Mixed mixed = new Mixed(Arrays.asList("b", "a"), ImmutableList.of("c"));
+
+        assertThat(Snapshots.restarted(Snapshots.with(machine, s -> s.mixed = mixed), machine).mixed)
+                .isEqualTo(mixed);
+    }
+
+    @Test
     void anImmutableValueWithEqualsNeedsNoNotes() {
         record Price(long cents) {}
         class Prices {
