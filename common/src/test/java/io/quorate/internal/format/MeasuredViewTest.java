@@ -57,7 +57,7 @@ class MeasuredViewTest {
             assertThat(linesOfSaving(view))
                     .singleElement()
                     .asString()
-                    .contains("is larger than the heap", "copies a shared value", "-Xmx");
+                    .contains("is larger than the heap", "copies a shared immutable value", "-Xmx");
         }
     }
 }

@@ -107,11 +107,18 @@ public record RecoveredState(
      * @throws StartException if the storage fails, or does not keep the application's types
      */
     public void writeStart(LogStorage storage) {
-        RememberedTypes.requireKept(storage);
+        // A new storage gets its identity first, because peekIdentity may only see the first write.
+        boolean isNew = recovery.cell(Cell.IDENTITY).isEmpty();
+        if (!isNew) {
+            RememberedTypes.requireKept(storage);
+        }
         try {
             storage.write(LogWrite.of(Cell.IDENTITY, IdentityFormat.encode(identity)));
         } catch (IOException e) {
             throw new StartException(Subject.STORAGE, FileErrors.explain(e), e);
+        }
+        if (isNew) {
+            RememberedTypes.requireKept(storage);
         }
     }
 
