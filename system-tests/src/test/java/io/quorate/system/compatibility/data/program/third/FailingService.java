@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +94,9 @@ abstract class FailingService<S> implements Host.Service {
     }
 
     private void migrate(S state, Context context) {
-        migrate(state, context.version(), Note.line("migration", context));
+        // The stored samples were made with context.date() in every version, so they also test the upgrade step.
+        Instant date = context.version() == 1 ? Instant.EPOCH : context.date();
+        migrate(state, context.version(), Note.line("migration", context, date));
         Bugs.inMigration(cluster, context.version());
     }
 

@@ -3,6 +3,7 @@ package io.quorate.system.compatibility.data.program.third;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -20,7 +21,7 @@ record Note(String cluster, String name, boolean byTimer) {
         if (byTimer) {
             return "timer " + context.after(Duration.ZERO, command.apply(new Note(cluster, name, false)));
         }
-        String line = line(name, context);
+        String line = line(name, context, context.date());
         notes.accept(line);
         if (!name.endsWith(ECHO)) {
             context.after(Duration.ZERO, command.apply(new Note(cluster, name + ECHO, false)));
@@ -30,8 +31,7 @@ record Note(String cluster, String name, boolean byTimer) {
     }
 
     /** Returns a line like those of the ledger, but with the date instead of the time. */
-    static String line(String name, Context context) {
-        return name + "," + context.index() + "," + context.version() + ","
-                + context.date().toEpochMilli();
+    static String line(String name, Context context, Instant date) {
+        return name + "," + context.index() + "," + context.version() + "," + date.toEpochMilli();
     }
 }
