@@ -235,6 +235,20 @@ class EverydayTypesTest {
                 .hasMessageNotContaining("can differ");
     }
 
+    @Test
+    void aFieldWithAnEvictingSubclassIsToldToMoveThatCode() {
+        class Cache {
+            final LinkedHashMap<String, String> recent = new LinkedHashMap<>() {
+                @Override
+                protected boolean removeEldestEntry(Map.Entry<String, String> eldest) {
+                    return size() > 2;
+                }
+            };
+        }
+        assertThatThrownBy(() -> new Application<>(StateMachine.of(Cache::new)))
+                .hasMessageContainingAll("field recent", "Move the code of its subclass into the commands");
+    }
+
     record Job(long id, byte[] payload) {}
 
     @Test
