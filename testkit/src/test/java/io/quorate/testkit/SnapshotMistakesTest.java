@@ -7,6 +7,8 @@ import io.quorate.api.AfterLoad;
 import io.quorate.api.Codec;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.Query;
+import io.quorate.api.Since;
 import io.quorate.api.StateMachine;
 import io.quorate.testkit.internal.check.MachineChecks;
 import java.nio.ByteBuffer;
@@ -626,5 +628,132 @@ class SnapshotMistakesTest {
                 "Instant.EPOCH");
         passes(machine.migration((state, context) -> ((Dated) state).created = Instant.EPOCH));
         passes(machine.version(2).migration((state, context) -> ((Dated) state).created = context.date()));
+    }
+
+    static final class Loan {
+        long id = 1;
+
+        @Since(2)
+        int limit;
+
+        @Since(2)
+        List<String> notes = new ArrayList<>();
+    }
+
+    abstract static class Loans extends Script {
+        final ArrayList<Loan> loans = new ArrayList<>();
+
+        abstract void spoil(Loan loan);
+
+        @Override
+        void prepare(boolean isWrong) {
+            loans.add(new Loan());
+            if (isWrong) {
+                spoil(loans.get(0));
+            }
+        }
+    }
+
+    @Test
+    void findsANewFieldThatLeavesItsDefaultBeforeItsVersion() {
+        class WithLimit extends Loans {
+            @Override
+            void spoil(Loan loan) {
+                loan.limit = 5;
+            }
+        }
+        class WithoutNotes extends Loans {
+            @Override
+            void spoil(Loan loan) {
+                loan.notes = null;
+            }
+        }
+        failsUntilCorrected(
+                machine(WithLimit::new).value(20, Loan.class).version(2), "field limit ", "version 2", "Prepare[");
+        failsUntilCorrected(
+                machine(WithoutNotes::new).value(20, Loan.class).version(2), "field notes ", "empty collection");
+    }
+
+    record Raise() implements Command<Script, Void> {
+        @Override
+        public Void apply(Script script, Context context) {
+            if (context.version() >= 2) {
+                ((Loans) script).loans.forEach(loan -> loan.limit++);
+            }
+            return null;
+        }
+    }
+
+    @Test
+    void passesANewFieldThatIsSetInItsVersion() {
+        class Correct extends Loans {
+            @Override
+            void spoil(Loan loan) {}
+        }
+        StateMachine<Script> machine = machine(Correct::new)
+                .command(3, Raise.class)
+                .value(20, Loan.class)
+                .version(2);
+        List<String> warnings = new ArrayList<>();
+        MachineChecks.run(machine, List.of(new Prepare(false), new Raise()), List.of(), warnings::add);
+        assertThat(warnings).isEmpty();
+    }
+
+    static final class Shelf extends Script {
+        final ArrayList<String> titles = new ArrayList<>();
+        final LinkedHashMap<String, Integer> recent = new LinkedHashMap<>(16, 0.75f, true);
+
+        @Override
+        void prepare(boolean isWrong) {
+            titles.addAll(List.of("b", "a"));
+            titles.forEach(title -> recent.put(title, 1));
+        }
+    }
+
+    record Sorted() implements Query<Script, String> {
+        @Override
+        public String ask(Script script) {
+            Collections.sort(((Shelf) script).titles);
+            return "";
+        }
+    }
+
+    record Lookup() implements Query<Script, Integer> {
+        @Override
+        public Integer ask(Script script) {
+            return ((Shelf) script).recent.get("b");
+        }
+    }
+
+    record Missing() implements Query<Script, String> {
+        @Override
+        public String ask(Script script) {
+            return ((Shelf) script).titles.get(99);
+        }
+    }
+
+    @Test
+    void findsAQueryThatChangesTheState() {
+        fails(machine(Shelf::new).query(10, Sorted.class), "The query Sorted[] changes the state", "titles");
+        fails(machine(Shelf::new).query(10, Lookup.class), "The query Lookup[] throws", "field recent ");
+        passes(machine(Shelf::new).query(10, Missing.class));
+    }
+
+    @Test
+    void namesThePlainClassThatHasAComparator() {
+        class Ranked extends Script {
+            final ArrayList<Ranking> rankings = new ArrayList<>();
+
+            @Override
+            void prepare(boolean isWrong) {
+                rankings.add(new Ranking());
+                rankings.get(0).ranks = isWrong ? new TreeSet<>(Comparator.comparing(rank -> -rank)) : new TreeSet<>();
+            }
+        }
+        failsUntilCorrected(machine(Ranked::new).value(20, Ranking.class), "Ranking", "Remove the comparator");
+    }
+
+    static final class Ranking {
+        TreeSet<Integer> ranks = new TreeSet<>();
     }
 }

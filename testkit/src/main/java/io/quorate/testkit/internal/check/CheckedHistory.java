@@ -32,19 +32,26 @@ record CheckedHistory(int version, List<Integer> before, List<Integer> after) {
         machine.failsAloneFrom().ifPresent(changes::add);
         List<CheckedHistory> histories = new ArrayList<>();
         for (int change : changes.tailSet(2)) {
-            List<Integer> older = positions(0, commands.size()).stream()
-                    .filter(position -> format.version(commands.get(position)) < change)
-                    .toList();
+            CheckedHistory allOlder = before(change, format, commands);
+            List<Integer> older = allOlder.before;
             int first = 0;
             while (older.contains(first)) {
                 first++;
             }
             histories.add(new CheckedHistory(change - 1, positions(0, first), positions(first, commands.size())));
             if (older.size() > first) {
-                histories.add(new CheckedHistory(change - 1, older, List.of()));
+                histories.add(allOlder);
             }
         }
         return histories;
+    }
+
+    /** Returns the history that applies all commands of earlier versions before it reaches a version. */
+    static CheckedHistory before(int version, CommandFormat format, List<? extends Command<?, ?>> commands) {
+        List<Integer> older = positions(0, commands.size()).stream()
+                .filter(position -> format.version(commands.get(position)) < version)
+                .toList();
+        return new CheckedHistory(version - 1, older, List.of());
     }
 
     private static List<Integer> positions(int from, int to) {

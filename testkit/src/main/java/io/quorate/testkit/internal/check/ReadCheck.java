@@ -1,7 +1,9 @@
 package io.quorate.testkit.internal.check;
 
+import io.quorate.api.Query;
 import io.quorate.testkit.internal.check.MachineCopy.Effect;
 import io.quorate.testkit.internal.check.MachineCopy.Entry;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
@@ -67,19 +69,43 @@ final class ReadCheck<S> {
 
     private void readAfterRestarts() {
         for (Entry entry : run.log().stream().filter(this::isReadable).toList()) {
-            Effect effect = run.effect(entry.index());
-            restarted.restart(effect);
+            restarted.restart(run.effect(entry.index()));
             Object answer = askAfter(entry);
-            if (!restarted.state().equals(effect.state())) {
-                Map<String, String> changed = Texts.ofStoredFields(restarted);
-                restarted.restart(effect);
-                throw new AssertionError(
-                        name + " changes the state after " + run.name(entry)
-                                + Differences.namesOfFields(Texts.ofStoredFields(restarted), changed) + "."
-                                + "\nThe other replicas would not have this change. Use a command instead. In a map with access order, even get is a change.");
-            }
+            checkUnchanged(entry);
             KeptResultsCheck.checkIsCopy(
                     restarted, () -> "The answer of " + name + " after " + run.name(entry), answer);
+        }
+    }
+
+    private void checkUnchanged(Entry entry) {
+        Effect effect = run.effect(entry.index());
+        if (!restarted.state().equals(effect.state())) {
+            Map<String, String> changed = Texts.ofStoredFields(restarted);
+            restarted.restart(effect);
+            throw new AssertionError(
+                    name + " changes the state after " + run.name(entry)
+                            + Differences.namesOfFields(Texts.ofStoredFields(restarted), changed) + "."
+                            + "\nThe other replicas would not have this change. Use a command instead. In a map with access order, even get is a change.");
+        }
+    }
+
+    /** Checks that sample queries leave the last state as it is. They may throw, because their values are guessed. */
+    static <S> void checkQueries(CheckedRun<S> run, List<Query<?, ?>> queries) {
+        if (queries.isEmpty() || run.log().isEmpty()) {
+            return;
+        }
+        Entry last = run.log().get(run.log().size() - 1);
+        run.restarted.restart(run.effect(last.index()));
+        for (Query<?, ?> query : queries) {
+            String name = "The query " + query;
+            try {
+                run.restarted.application.answer(query);
+            } catch (RuntimeException e) {
+                if (String.valueOf(e.getMessage()).startsWith("a read has changed")) {
+                    throw new AssertionError(name + " throws after " + run.name(last) + ": " + e, e);
+                }
+            }
+            new ReadCheck<>(run, name, state -> null).checkUnchanged(last);
         }
     }
 }
