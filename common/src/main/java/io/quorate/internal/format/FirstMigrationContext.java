@@ -71,4 +71,9 @@ final class FirstMigrationContext implements Context {
     public void cancel(long timer) {
         whole.cancel(timer);
     }
+
+    @Override
+    public void emit(Object event) {
+        whole.emit(event);
+    }
 }

@@ -60,6 +60,11 @@ record PartContext(Context whole, SortedMap<Integer, Integer> versions) implemen
     }
 
     @Override
+    public void emit(Object event) {
+        whole.emit(event);
+    }
+
+    @Override
     public void leaseHeldUntil(long timer) {
         if (whole instanceof LeaseContext leases) {
             leases.leaseHeldUntil(timer);

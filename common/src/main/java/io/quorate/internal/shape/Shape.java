@@ -144,12 +144,12 @@ public final class Shape {
 
     /** True if an entry of any of these releases can fail alone. The log may then have verdicts, also after a rollback. */
     public boolean hasLaterRules() {
-        return elements().stream().anyMatch(one -> one.isRule() && (one.since() > 1 || !one.isMigration()));
+        return elements().stream().anyMatch(one -> one.isFailingAlone() || (one.isMigration() && one.since() > 1));
     }
 
     /** True if commands fail alone while a version is in force. */
     public boolean failsAlone(int version) {
-        return elements().stream().anyMatch(one -> one.isRule() && !one.isMigration() && one.since() <= version);
+        return elements().stream().anyMatch(one -> one.isFailingAlone() && one.since() <= version);
     }
 
     /** True unless something shows a database. The elements of a release that converts describe the state in memory. */
