@@ -3,9 +3,8 @@ package io.quorate.api;
 import java.util.Objects;
 import java.util.Set;
 
-/** Passes the commands of some classes on to a {@link Subscriber} or a {@link ResultSubscriber}. */
-record ChosenCommands(Set<? extends Class<?>> wanted, SubscriptionEnd subscriber)
-        implements Subscriber, ResultSubscriber {
+/** Passes the commands of some classes on to a {@link Subscriber}. */
+record ChosenCommands(Set<? extends Class<?>> wanted, Subscriber subscriber) implements Subscriber {
     ChosenCommands {
         Objects.requireNonNull(subscriber, "subscriber");
         wanted = Set.copyOf(wanted);
@@ -14,21 +13,10 @@ record ChosenCommands(Set<? extends Class<?>> wanted, SubscriptionEnd subscriber
         }
     }
 
-    private boolean wants(Command<?, ?> command) {
-        return wanted.stream().anyMatch(type -> type.isInstance(command));
-    }
-
     @Override
     public void applied(long index, Command<?, ?> command) {
-        if (wants(command)) {
-            ((Subscriber) subscriber).applied(index, command);
-        }
-    }
-
-    @Override
-    public void applied(long index, Command<?, ?> command, Object result) {
-        if (wants(command)) {
-            ((ResultSubscriber) subscriber).applied(index, command, result);
+        if (wanted.stream().anyMatch(type -> type.isInstance(command))) {
+            subscriber.applied(index, command);
         }
     }
 

@@ -146,11 +146,6 @@ public interface Replica<S> extends Client<S> {
     }
 
     @Override
-    default Subscription subscribeWithResults(long after, ResultSubscriber subscriber) {
-        throw new IllegalStateException("this replica keeps no results");
-    }
-
-    @Override
     default ReplicaStatus.Health health() {
         return status().health();
     }

@@ -28,7 +28,7 @@ package io.quorate.api;
  * client.subscribe(copy.index(), new Mirror(client, copy));
  * }</pre>
  */
-public interface Subscriber extends SubscriptionEnd {
+public interface Subscriber {
     /**
      * Handles one command. Store the index together with the command's effect. After a restart, subscribe after this index.
      * If this method throws, the replica redelivers the command after a second, unless {@link #behind} is due by then.
@@ -46,6 +46,16 @@ public interface Subscriber extends SubscriptionEnd {
      * @param index the minimum index that the state must reach. Until then, a new subscription ends in the same way
      * @throws RuntimeException to have the call retried after a second
      */
-    @Override
     void behind(long index);
+
+    /**
+     * Reports why the next command cannot be delivered. Quorate calls this overload, which by default calls
+     * {@link #behind(long)}.
+     *
+     * @param index as there; 0 if the cluster has lost history, so that its indexes have other meanings
+     * @param reason explains the cause to operators
+     */
+    default void behind(long index, String reason) {
+        behind(index);
+    }
 }

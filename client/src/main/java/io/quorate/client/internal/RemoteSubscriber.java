@@ -1,13 +1,10 @@
 package io.quorate.client.internal;
 
 import io.quorate.api.Command;
-import io.quorate.api.ResultSubscriber;
 import io.quorate.api.Subscriber;
-import io.quorate.api.SubscriptionEnd;
 import io.quorate.internal.format.AnswerReader;
 import io.quorate.internal.format.CommandFormat;
 import io.quorate.internal.messages.RemoteAnswer.Applied;
-import io.quorate.internal.messages.RemoteCodec;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -17,12 +14,8 @@ import java.util.Set;
  * command whole or not at all.
  *
  * @param wanted the classes of the commands, or their supertypes; empty for all commands
- * @param calls a {@link ResultSubscriber} if it wants results, and otherwise a {@link Subscriber}
  */
-record RemoteSubscriber(Optional<Set<Class<?>>> wanted, boolean withResults, SubscriptionEnd calls) {
-    /** A decoded command with its result, which may be null. */
-    record Event(Command<?, ?> command, Object result) {}
-
+record RemoteSubscriber(Optional<Set<Class<?>>> wanted, Subscriber calls) {
     RemoteSubscriber {
         Objects.requireNonNull(calls, "subscriber");
         if (wanted.filter(Set::isEmpty).isPresent()) {
@@ -30,25 +23,12 @@ record RemoteSubscriber(Optional<Set<Class<?>>> wanted, boolean withResults, Sub
         }
     }
 
-    void deliver(long index, Event event) {
-        if (withResults) {
-            ((ResultSubscriber) calls).applied(index, event.command, event.result);
-        } else {
-            ((Subscriber) calls).applied(index, event.command);
-        }
-    }
-
-    /** Returns nothing for a command that is not wanted. Throws if a wanted one or its result cannot be read. */
-    Optional<Event> decode(Applied one, CommandFormat format, AnswerReader reader) {
-        Optional<Command<?, ?>> command = wanted.isEmpty()
+    /** Returns nothing for a command that is not wanted. Throws if a wanted one cannot be read. */
+    Optional<Command<?, ?>> decode(Applied one, CommandFormat format, AnswerReader reader) {
+        return wanted.isEmpty()
                 ? Optional.of(format.decode(one.command().asReadOnlyBuffer()))
                 : format.find(one.command().asReadOnlyBuffer())
                         .filter(type -> wanted.get().stream().anyMatch(named -> named.isAssignableFrom(type)))
                         .flatMap(type -> reader.command(one.command()));
-        return command.map(known -> new Event(
-                known,
-                one.result()
-                        .map(bytes -> reader.result(known, one.index(), RemoteCodec.array(bytes)))
-                        .orElse(null)));
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.client.internal;
 
+import io.quorate.api.Command;
 import io.quorate.api.Subscription;
 import io.quorate.internal.format.AnswerReader;
 import io.quorate.internal.lanes.Guard;
@@ -38,7 +39,7 @@ final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscri
 
     @Override
     RemoteRequest build(long id) {
-        return new RemoteRequest.Pull(id, after, subscriber.withResults());
+        return new RemoteRequest.Pull(id, after, false);
     }
 
     @Override
@@ -120,17 +121,17 @@ final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscri
     }
 
     private void deliver(Applied one, AnswerReader reader) {
-        Optional<RemoteSubscriber.Event> event;
+        Optional<Command<?, ?>> command;
         try {
-            event = subscriber.decode(one, core.formats.commands(), reader);
+            command = subscriber.decode(one, core.formats.commands(), reader);
         } catch (RuntimeException e) {
-            String reason = "this client cannot read the command at index " + one.index() + " or its result: "
-                    + Guard.reason(e) + ". Upgrade the client, or name the commands that the subscriber wants";
+            String reason = "this client cannot read the command at index " + one.index() + ": " + Guard.reason(e)
+                    + ". Upgrade the client, or name the commands that the subscriber wants";
             LOG.warn("a subscription ends, because {}", reason);
             endBehind(one.index(), reason);
             return;
         }
-        event.ifPresent(known -> subscriber.deliver(one.index(), known));
+        command.ifPresent(known -> subscriber.calls().applied(one.index(), known));
     }
 
     private void endBehind(long index, String reason) {

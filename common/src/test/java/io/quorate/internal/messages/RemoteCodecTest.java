@@ -6,13 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.spi.MalformedException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class RemoteCodecTest {
     private static RemoteAnswer commands(int count) {
-        var empty = new RemoteAnswer.Applied(1, ByteBuffer.allocate(0), Optional.empty());
+        var empty = new RemoteAnswer.Applied(1, ByteBuffer.allocate(0));
         return new RemoteAnswer.Commands(1, 1, Collections.nCopies(count, empty));
     }
 

@@ -6,11 +6,9 @@ import io.quorate.internal.apply.Subscriptions;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Applied;
 import io.quorate.internal.messages.RemoteLimits;
-import io.quorate.internal.state.AppliedResults;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Turns a part of the log into the answer for a remote subscriber, of about one frame. */
@@ -20,7 +18,6 @@ final class PulledCommands implements Subscriptions.Puller, AppliedCommands.Rece
 
     private final long id;
     private final long room;
-    private final Optional<AppliedResults> results;
     private final CompletableFuture<RemoteAnswer> answer;
     private final List<Applied> commands = new ArrayList<>();
     private long bytes;
@@ -28,14 +25,13 @@ final class PulledCommands implements Subscriptions.Puller, AppliedCommands.Rece
     private long end;
 
     /**
-     * Creates a receiver for one request. Without {@code results}, the answer has none.
+     * Creates a receiver for one request.
      *
      * @param room the largest answer that the node can hold for a client. A larger one would be repeated for ever
      */
-    PulledCommands(long id, long room, Optional<AppliedResults> results, CompletableFuture<RemoteAnswer> answer) {
+    PulledCommands(long id, long room, CompletableFuture<RemoteAnswer> answer) {
         this.id = id;
         this.room = room - OVERHEAD;
-        this.results = results;
         this.answer = answer;
     }
 
@@ -43,7 +39,7 @@ final class PulledCommands implements Subscriptions.Puller, AppliedCommands.Rece
     public void pulled(AppliedCommands.Part part) {
         part.forEach(this);
         if (end > 0 && commands.isEmpty()) {
-            behind(Math.max(end, results.map(AppliedResults::begin).orElse(0L)));
+            behind(end);
         } else {
             answer.complete(new RemoteAnswer.Commands(id, end > 0 ? end - 1 : part.last(), commands));
         }
@@ -51,15 +47,12 @@ final class PulledCommands implements Subscriptions.Puller, AppliedCommands.Rece
 
     @Override
     public boolean take(long index, ByteBuffer command) {
-        Optional<ByteBuffer> result = results.flatMap(kept -> kept.find(index)).map(ByteBuffer::wrap);
-        bytes += OVERHEAD
-                + command.remaining()
-                + result.map(ByteBuffer::remaining).orElse(0);
-        if (bytes > most() || result.isPresent() != results.isPresent()) {
+        bytes += OVERHEAD + command.remaining();
+        if (bytes > most()) {
             end = index;
             return false;
         }
-        commands.add(new Applied(index, ByteBuffer.wrap(Codec.bytes().decode(command)), result));
+        commands.add(new Applied(index, ByteBuffer.wrap(Codec.bytes().decode(command))));
         return true;
     }
 

@@ -45,7 +45,6 @@ class ApplierTrialTest {
 
     private final Application<Counter> application = new Application<>(StateMachine.of(Counter::new)
             .failingAlone()
-            .keepingResults()
             .command(1, Add.class)
             .version(2)
             .migration((counter, context) -> counter.sum = 100));
@@ -120,14 +119,11 @@ class ApplierTrialTest {
 
     @Test
     void aResultWaitsForTheConfirmation() {
-        AppliedResults forSubscribers = applier.state().results().orElseThrow();
         CompletableFuture<Outcome<Object>> outcome = add(5);
         assertThat(outcome).isNotDone();
-        assertThat(forSubscribers.find(2)).isEmpty();
 
         applier.confirmTrial();
         assertThat(outcome).isCompletedWithValue(new Outcome.Decided<>(2, 5));
-        assertThat(forSubscribers.find(2)).isPresent();
     }
 
     @Test

@@ -15,8 +15,7 @@ final class Bank {
             .query(3, Balance.class)
             .query(4, Reached.class)
             .query(5, Statement.class)
-            .command(6, Print.class)
-            .keepingResults();
+            .command(6, Print.class);
 
     private final TreeMap<String, Long> balances = new TreeMap<>();
 

@@ -13,10 +13,10 @@ import io.quorate.api.Consistency;
 import io.quorate.api.Context;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
-import io.quorate.api.ResultSubscriber;
 import io.quorate.api.StartException;
 import io.quorate.api.StartException.Subject;
 import io.quorate.api.StateMachine;
+import io.quorate.api.Subscriber;
 import io.quorate.client.Clients;
 import io.quorate.internal.replica.LocalReplica;
 import io.quorate.system.client.Bank.Balance;
@@ -175,9 +175,9 @@ class RemoteClientTest {
         try (var members = new Members<>(
                         directory, 1, StateMachine.of(Bank::new), "clients.allow.anonymous = [subscribe]");
                 var client = to(members).connect(Bank.MACHINE)) {
-            client.subscribeWithResults(0, new ResultSubscriber() {
+            client.subscribe(0, new Subscriber() {
                 @Override
-                public void applied(long index, Command<?, ?> command, Object result) {}
+                public void applied(long index, Command<?, ?> command) {}
 
                 @Override
                 public void behind(long index) {}

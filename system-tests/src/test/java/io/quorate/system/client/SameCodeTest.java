@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.quorate.api.Client;
 import io.quorate.api.Command;
 import io.quorate.api.Outcome;
-import io.quorate.api.ResultSubscriber;
 import io.quorate.api.Session;
 import io.quorate.api.SessionToken;
+import io.quorate.api.Subscriber;
 import io.quorate.api.Subscription;
 import io.quorate.client.Clients;
 import io.quorate.internal.lanes.CallbackFuture;
@@ -153,14 +153,14 @@ class SameCodeTest {
 
     @ParameterizedTest
     @MethodSource("clients")
-    void aSubscriberGetsCommandsWithTheirResults(Client<Bank> client) throws InterruptedException {
+    void aSubscriberGetsEarlierAndLaterCommands(Client<Bank> client) throws InterruptedException {
         long after = deposit(1).index();
         long index = deposit(2).index();
         BlockingQueue<Object> calls = new LinkedBlockingQueue<>();
-        try (Subscription subscription = client.subscribeWithResults(after, new ResultSubscriber() {
+        try (Subscription subscription = client.subscribe(after, new Subscriber() {
             @Override
-            public void applied(long at, Command<?, ?> command, Object result) {
-                calls.add(List.of(at, command, result));
+            public void applied(long at, Command<?, ?> command) {
+                calls.add(List.of(at, command));
             }
 
             @Override
@@ -168,9 +168,9 @@ class SameCodeTest {
                 calls.add("behind");
             }
         })) {
-            assertThat(calls.take()).isEqualTo(List.of(index, new Deposit(account, 2), 3L));
+            assertThat(calls.take()).isEqualTo(List.of(index, new Deposit(account, 2)));
             long later = deposit(4).index();
-            assertThat(calls.take()).isEqualTo(List.of(later, new Deposit(account, 4), 7L));
+            assertThat(calls.take()).isEqualTo(List.of(later, new Deposit(account, 4)));
         }
     }
 

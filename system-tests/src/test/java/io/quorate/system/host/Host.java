@@ -79,8 +79,7 @@ final class Host {
                 StateMachine.of(() -> new Count(this, 0))
                         .command(1, Add.class, new AddCodec())
                         .query(2, Value.class)
-                        .snapshots(new CountFormat())
-                        .keepingResults());
+                        .snapshots(new CountFormat()));
         replica.onChange(status -> reach(Place.STATUS_LISTENER));
         replica.metrics().histogram(Metric.COMMIT_DURATION).listen(nanos -> reach(Place.METRICS_LISTENER));
     }

@@ -5,7 +5,6 @@ import io.quorate.api.Command;
 import io.quorate.api.Consistency;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
-import io.quorate.api.ResultSubscriber;
 import io.quorate.api.Role;
 import io.quorate.api.Session;
 import io.quorate.api.Subscriber;
@@ -29,7 +28,6 @@ enum Place {
     PROGRESS_LISTENER,
     STATUS_LISTENER("onChange"),
     SUBSCRIBER("subscribe"),
-    RESULT_SUBSCRIBER("subscribeWithResults"),
     LOGGER,
     // The places from here on use the state or its thread, so the replica has to wait for them.
     FROZEN_VIEW,
@@ -73,7 +71,6 @@ enum Place {
     private CompletionStage<?> callBack(Host host, NodeId other) {
         return switch (this) {
             case SUBSCRIBER -> subscribe(host);
-            case RESULT_SUBSCRIBER -> subscribeWithResults(host);
             case PROGRESS_LISTENER -> {
                 Change change = changeLeader(host, other);
                 change.onProgress(progress -> reached(host));
@@ -112,21 +109,6 @@ enum Place {
         host.replica().subscribe(host.replica().status().applied(), new Subscriber() {
             @Override
             public void applied(long index, Command<?, ?> command) {
-                reached(host);
-            }
-
-            @Override
-            public void behind(long index) {
-                reached(host);
-            }
-        });
-        return host.replica().propose(new Host.Add());
-    }
-
-    private CompletableFuture<?> subscribeWithResults(Host host) {
-        host.replica().subscribeWithResults(host.replica().status().applied(), new ResultSubscriber() {
-            @Override
-            public void applied(long index, Command<?, ?> command, Object result) {
                 reached(host);
             }
 

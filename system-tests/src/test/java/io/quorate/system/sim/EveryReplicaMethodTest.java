@@ -14,7 +14,6 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Query;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
-import io.quorate.api.ResultSubscriber;
 import io.quorate.api.Session;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Subscriber;
@@ -62,13 +61,9 @@ class EveryReplicaMethodTest {
     static final class Empty {}
 
     private static final StateMachine<Empty> INNER = StateMachine.of(Empty::new);
-    private static final StateMachine<Sum> SUM = StateMachine.of(Sum::new)
-            .command(1, Sum.Add.class)
-            .with(2, INNER)
-            .query(3, Sum.Total.class)
-            .keepingResults();
-    private static final StateMachine<Empty> OUTER =
-            StateMachine.of(Empty::new).with(1, SUM).keepingResults();
+    private static final StateMachine<Sum> SUM =
+            StateMachine.of(Sum::new).command(1, Sum.Add.class).with(2, INNER).query(3, Sum.Total.class);
+    private static final StateMachine<Empty> OUTER = StateMachine.of(Empty::new).with(1, SUM);
     private static final Sum.Add ONE = new Sum.Add(1);
     private static final Sum.Total TOTAL = new Sum.Total();
     private static final Set<Class<?>> ADDS = Set.of(Sum.Add.class);
@@ -91,12 +86,6 @@ class EveryReplicaMethodTest {
             entry("await(Function)", EveryReplicaMethodTest::awaits),
             entry("subscribe(long, Subscriber)", it -> subscribes(it, to -> it.replica.subscribe(0, to))),
             entry("subscribe(long, Set, Subscriber)", it -> subscribes(it, to -> it.replica.subscribe(0, ADDS, to))),
-            entry(
-                    "subscribeWithResults(long, ResultSubscriber)",
-                    it -> subscribesWithResults(it, to -> it.replica.subscribeWithResults(0, to))),
-            entry(
-                    "subscribeWithResults(long, Set, ResultSubscriber)",
-                    it -> subscribesWithResults(it, to -> it.replica.subscribeWithResults(0, ADDS, to))),
             entry("isAlive()", it -> assertThat(it.replica.isAlive()).isTrue()),
             entry(
                     "query(Query)",
@@ -234,23 +223,6 @@ class EveryReplicaMethodTest {
         });
         it.cluster.advance(Duration.ofSeconds(20));
         assertThat(commands).containsExactly(ONE);
-    }
-
-    private static void subscribesWithResults(Subject it, Consumer<ResultSubscriber> subscribe) {
-        List<Object> results = new ArrayList<>();
-        subscribe.accept(new ResultSubscriber() {
-            @Override
-            public void applied(long index, Command<?, ?> command, Object result) {
-                results.add(result);
-            }
-
-            @Override
-            public void behind(long index) {
-                results.clear();
-            }
-        });
-        it.cluster.advance(Duration.ofSeconds(20));
-        assertThat(results).containsExactly(1L);
     }
 
     private static void listens(Subject it) {

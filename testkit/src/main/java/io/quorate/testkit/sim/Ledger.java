@@ -232,10 +232,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         StateMachine<Ledger> all =
                 world.setup.part().map(other -> first.with(5, other)).orElse(first);
         if (world.hasRemoteLedger) {
-            all = all.query(7, Look.class)
-                    .query(8, Reached.class)
-                    .query(12, Summary.class)
-                    .keepingResults();
+            all = all.query(7, Look.class).query(8, Reached.class).query(12, Summary.class);
         }
         if (has(Ingredient.FAILING_COMMANDS)) {
             all = all.failingAlone().command(9, Faulty.class);

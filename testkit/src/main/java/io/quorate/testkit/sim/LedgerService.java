@@ -100,7 +100,7 @@ final class LedgerService implements LifeService {
         proxies.drawDisconnects(user.process, balancer, () -> users.contains(user) && isServed(user));
         partUsers.ifPresent(part -> part.add(user.client, () -> users.contains(user)));
         if (has(Ingredient.SUBSCRIBERS) && (followers.isEmpty() || random.chance(0.5))) {
-            followers.put(user, new RemoteFollower(cluster.world, history, user, random.chance(0.5)));
+            followers.put(user, new RemoteFollower(cluster.world, history, user));
             followers.get(user).begin();
         }
     }
@@ -377,8 +377,7 @@ final class LedgerService implements LifeService {
         Map.of(
                         Ingredient.REMOTE_CLIENTS, counts.containsKey("command Decided"),
                         Ingredient.WATCHES, counts.containsKey("watch"),
-                        Ingredient.SUBSCRIBERS,
-                                counts.containsKey("delivered") || counts.containsKey("delivered with result"),
+                        Ingredient.SUBSCRIBERS, counts.containsKey("delivered"),
                         Ingredient.TIMERS, cluster.world.times.hasTimers(),
                         Ingredient.MIGRATIONS, has(Ingredient.MIGRATIONS),
                         Ingredient.FAILING_MIGRATION, cluster.world.hasFailedMigration)

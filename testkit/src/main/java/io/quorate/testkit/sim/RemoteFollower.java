@@ -2,20 +2,18 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.Command;
 import io.quorate.api.Outcome;
-import io.quorate.api.ResultSubscriber;
 import io.quorate.api.Subscriber;
 import io.quorate.spi.support.Invariant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * The subscriber of a remote client. Checks that it gets every applied command that its release knows once, in order, and with
- * its result. After lost history, it must get {@code behind}.
+ * The subscriber of a remote client. Checks that it gets every applied command that its release knows once and in order.
+ * After lost history, it must get {@code behind}.
  */
-final class RemoteFollower implements Subscriber, ResultSubscriber {
+final class RemoteFollower implements Subscriber {
     private static final long PAUSE_MICROS = 100_000;
     private static final List<Class<?>> COMMANDS =
             List.of(Ledger.Line.class, Ledger.Alarm.class, Ledger.Newer.class, Ledger.Newest.class);
@@ -23,7 +21,6 @@ final class RemoteFollower implements Subscriber, ResultSubscriber {
     private final SimWorld world;
     private final RemoteHistory history;
     private final RemoteUser user;
-    private final boolean withResults;
     private final Set<Class<?>> wanted;
     private long position;
     /** The losses of history before the present subscription. */
@@ -31,11 +28,10 @@ final class RemoteFollower implements Subscriber, ResultSubscriber {
 
     private boolean isStopped;
 
-    RemoteFollower(SimWorld world, RemoteHistory history, RemoteUser user, boolean withResults) {
+    RemoteFollower(SimWorld world, RemoteHistory history, RemoteUser user) {
         this.world = world;
         this.history = history;
         this.user = user;
-        this.withResults = withResults;
         this.wanted = Set.copyOf(COMMANDS.subList(0, user.release.version() + 1));
     }
 
@@ -43,14 +39,7 @@ final class RemoteFollower implements Subscriber, ResultSubscriber {
     void begin() {
         losses = history.losses;
         boolean knowsAll = wanted.containsAll(COMMANDS);
-        if (withResults) {
-            var unused = knowsAll
-                    ? user.client.subscribeWithResults(position, this)
-                    : user.client.subscribeWithResults(position, wanted, this);
-        } else {
-            var unused =
-                    knowsAll ? user.client.subscribe(position, this) : user.client.subscribe(position, wanted, this);
-        }
+        var unused = knowsAll ? user.client.subscribe(position, this) : user.client.subscribe(position, wanted, this);
     }
 
     /** Begins no further calls. */
@@ -77,17 +66,8 @@ final class RemoteFollower implements Subscriber, ResultSubscriber {
                     () -> this + " gets " + command + " at " + index + " instead of " + next()));
             position = index;
             user.saw(index);
-            history.count(withResults ? "delivered with result" : "delivered");
+            history.count("delivered");
         }
-    }
-
-    @Override
-    public void applied(long index, Command<?, ?> command, Object result) {
-        Object expected = command instanceof Ledger.Alarm ? null : world.applied.viewAt(index);
-        world.checked(() -> Invariant.check(
-                !isJudged(command) || Objects.equals(result, expected),
-                () -> this + " gets the result " + result + " at " + index + " instead of " + expected));
-        applied(index, command);
     }
 
     @Override

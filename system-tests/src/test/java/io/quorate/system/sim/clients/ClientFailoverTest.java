@@ -8,7 +8,6 @@ import io.quorate.api.Context;
 import io.quorate.api.Outcome;
 import io.quorate.api.Query;
 import io.quorate.api.ReplicaStatus;
-import io.quorate.api.ResultSubscriber;
 import io.quorate.api.Session;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Subscriber;
@@ -328,11 +327,11 @@ class ClientFailoverTest {
     void theRefusalOfASubscriptionEndsWithItsConnection() {
         start(Protocols.RAFT);
         String node = follower();
-        process = new SimClient<>(cluster, FIRST.keepingResults(), List.of(node));
+        process = new SimClient<>(cluster, FIRST, List.of(node));
         client = process.client();
-        client.subscribeWithResults(1_000, new ResultSubscriber() {
+        client.subscribe(1_000, new Subscriber() {
             @Override
-            public void applied(long index, Command<?, ?> command, Object result) {}
+            public void applied(long index, Command<?, ?> command) {}
 
             @Override
             public void behind(long index) {}
@@ -342,7 +341,7 @@ class ClientFailoverTest {
 
         // The node holds the accepted request without an answer, because it has nothing to deliver.
         cluster.crash(node);
-        cluster.restart(node, FIRST.keepingResults());
+        cluster.restart(node, FIRST);
 
         until(() -> client.health().equals(ReplicaStatus.Health.SERVING));
     }

@@ -42,7 +42,7 @@ class ClientSeedsTest {
             assertThat(reached)
                     .containsKeys("command Dropped", "command Overloaded", "command Unknown")
                     .containsKeys("query Decided", "local query", "watch", "change Done", "upload")
-                    .containsKeys("delivered", "delivered with result", "behind", "balancer", "connection aged")
+                    .containsKeys("delivered", "behind", "balancer", "connection aged")
                     .containsKeys("stray with the same name", "stray of another cluster")
                     .containsKeys("session Applied", "session Forgotten", "session Refused", "session moved");
         }

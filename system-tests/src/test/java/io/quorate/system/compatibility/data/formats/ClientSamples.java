@@ -66,7 +66,7 @@ final class ClientSamples {
                 new RemoteAnswer.Welcome(300, "orders", true, "types"),
                 new RemoteAnswer.Standing(300, -5, RemoteAnswer.Service.NONE, "why", List.of("h:1", "h:2")),
                 new RemoteAnswer.Value(300, 4, Optional.of(BYTES)),
-                new RemoteAnswer.Commands(300, 5, List.of(new RemoteAnswer.Applied(4, BYTES, Optional.empty()))),
+                new RemoteAnswer.Commands(300, 5, List.of(new RemoteAnswer.Applied(4, BYTES))),
                 new RemoteAnswer.Behind(300, 4),
                 new RemoteAnswer.Overloaded(300, 5, 4),
                 new RemoteAnswer.Failure(300, RemoteAnswer.Cause.DROPPED, "why"),

@@ -5,7 +5,6 @@ import io.quorate.api.Client;
 import io.quorate.api.Command;
 import io.quorate.api.Query;
 import io.quorate.api.Replica;
-import io.quorate.api.ResultSubscriber;
 import io.quorate.api.StateMachine;
 import io.quorate.client.Clients;
 import io.quorate.coordination.Coordination;
@@ -34,7 +33,7 @@ abstract class HostedService<S> implements Host.Service {
     private final StateMachine<S> machine;
 
     HostedService(StateMachine<S> own) {
-        machine = own.keepingResults()
+        machine = keepingResultsIfOffered(own)
                 .with(100, Coordination.MACHINE)
                 .with(101, RemoteLedger.PART, 1)
                 .version(2)
@@ -92,10 +91,7 @@ abstract class HostedService<S> implements Host.Service {
         all.put(
                 "content",
                 args -> client.query(content(args.get(0))).join().orThrow().orElse("none"));
-        all.put("trace", args -> {
-            TraceWithResults trace = new TraceWithResults(args);
-            return trace.collect(same -> client.subscribeWithResults(0, trace));
-        });
+        all.put("trace", args -> new Trace(args).collect(trace -> client.subscribe(0, trace)));
         return all;
     }
 
@@ -107,14 +103,16 @@ abstract class HostedService<S> implements Host.Service {
         return client.watch(content(label)).join();
     }
 
-    private static final class TraceWithResults extends Trace implements ResultSubscriber {
-        TraceWithResults(List<String> args) {
-            super(args);
-        }
-
-        @Override
-        public void applied(long index, Command<?, ?> command, Object result) {
-            add(index, command, " -> " + show(result));
+    /** On 0.9.0, the program keeps results, so that its data and its nodes are those of a user of that feature. */
+    @SuppressWarnings("unchecked")
+    private static <S> StateMachine<S> keepingResultsIfOffered(StateMachine<S> machine) {
+        try {
+            return (StateMachine<S>)
+                    StateMachine.class.getMethod("keepingResults").invoke(machine);
+        } catch (NoSuchMethodException e) {
+            return machine;
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
         }
     }
 }
