@@ -1,21 +1,39 @@
 package io.quorate.internal.format;
 
 import io.quorate.api.SnapshotFormat.Frozen;
-import io.quorate.internal.format.EventRing.Page;
+import io.quorate.spi.MalformedException;
 import io.quorate.spi.wire.WireInput;
 import io.quorate.spi.wire.WireOutput;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
+import java.util.zip.CRC32C;
 
-/** The replicated state of the {@link EventFeed}, and its stored form. Runs on the applier's lane. */
+/**
+ * The replicated state of the {@link EventFeed}, and its stored form. Runs on the applier's lane. The form consists of sections: a
+ * head, and then the pages of each class, sorted by path and position. A released format never changes:
+ *
+ * <pre>
+ * section: int length | content | int CRC-32C of the content
+ * head:    version | newest | floor | list of (position before a gap | its last position) | list of (path | dropped | bytes)
+ * page:    long position | long index | long date | events, as {@link EventRing} describes
+ * </pre>
+ */
 public final class RetainedEvents {
+    /** Ends the parts beside a store without any events. */
+    public static final Frozen END_OF_PARTS = out -> new DataOutputStream(out).writeInt(WholeState.STORE_FOLLOWS);
+
     static final int MOST_GAPS = 1_024;
+    private static final int VERSION = 1;
 
     /** The rings by the paths of their classes. The metrics read this map from other threads. */
     final Map<String, EventRing> rings = new ConcurrentHashMap<>();
@@ -25,6 +43,38 @@ public final class RetainedEvents {
     long newest;
     /** The position that precedes the next event: the newest one, or the end of a gap. */
     long floor;
+
+    /** A page with the position of its first event, or the head with an empty path. It never changes, so any thread may encode it. */
+    public record Section(String path, long position, Supplier<byte[]> content) {
+        public byte[] bytes() {
+            byte[] bytes = content.get();
+            ByteBuffer section = ByteBuffer.allocate(bytes.length + 2 * Integer.BYTES);
+            return section.putInt(bytes.length)
+                    .put(bytes)
+                    .putInt(checksum(bytes))
+                    .array();
+        }
+
+        /** Returns the content of the next section. A damaged length allocates only for bytes that exist. */
+        static byte[] read(InputStream from) throws IOException {
+            byte[] bytes = next(from, ByteBuffer.wrap(next(from, Integer.BYTES)).getInt());
+            require(ByteBuffer.wrap(next(from, Integer.BYTES)).getInt() == checksum(bytes), "a checksum is wrong");
+            return bytes;
+        }
+
+        private static byte[] next(InputStream from, int length) throws IOException {
+            require(length > 0, "a length is wrong");
+            byte[] bytes = from.readNBytes(length);
+            require(bytes.length == length, "they end too early");
+            return bytes;
+        }
+
+        private static int checksum(byte[] bytes) {
+            CRC32C sum = new CRC32C();
+            sum.update(bytes);
+            return (int) sum.getValue();
+        }
+    }
 
     EventRing ring(String path) {
         return rings.computeIfAbsent(path, first -> new EventRing());
@@ -43,36 +93,61 @@ public final class RetainedEvents {
         return newest > 0;
     }
 
-    /** Returns a number that grows with each event and each gap, for {@link #freeze}. */
-    public long mark() {
-        return floor;
+    /** Returns the position of the newest event; 0 before the first. */
+    public long newest() {
+        return newest;
     }
 
-    /** Returns a view of the changes after a {@link #mark}; of everything after 0. It copies only references to pages. */
-    public Frozen freeze(long mark) {
-        WireOutput head = new WireOutput(ValueFormat.MOST_BYTES).number(newest).number(floor);
-        head.list(
-                gaps.entrySet().stream().filter(gap -> gap.getValue() >= mark).toList(),
-                (gap, out) -> out.number(gap.getKey()).number(gap.getValue()));
-        List<Page> pages = new ArrayList<>();
-        head.list(new TreeMap<>(rings).entrySet(), (ring, out) -> {
-            int before = pages.size();
-            ring.getValue().after(mark).forEach(page -> pages.add(page.frozen()));
-            out.text(ring.getKey()).number(ring.getValue().dropped).number(pages.size() - before);
-        });
-        return to -> {
-            head.writeTo(to);
-            WireOutput out = new WireOutput(Integer.MAX_VALUE - 8);
-            for (Page page : pages) {
-                out.clear();
-                page.write(out).writeTo(to);
+    /** Returns the size of all pages. */
+    public long bytes() {
+        return rings.values().stream().mapToLong(EventRing::bytes).sum();
+    }
+
+    /** Passes on the path of each class, with the position of its newest event that is no longer retained. */
+    public void forEachDropped(ObjLongConsumer<String> action) {
+        new TreeMap<>(rings).forEach((path, ring) -> action.accept(path, ring.dropped));
+    }
+
+    /** Returns the head, and the pages that have events after a position. It copies only references to their bytes. */
+    public List<Section> sections(long after) {
+        Map<String, EventRing> sorted = new TreeMap<>(rings);
+        byte[] head = new WireOutput(ValueFormat.MOST_BYTES)
+                .number(VERSION)
+                .number(newest)
+                .number(floor)
+                .list(gaps.entrySet(), (gap, out) -> out.number(gap.getKey()).number(gap.getValue()))
+                .list(
+                        sorted.entrySet(),
+                        (ring, out) -> out.text(ring.getKey())
+                                .number(ring.getValue().dropped)
+                                .number(ring.getValue().bytes()))
+                .toBytes();
+        List<Section> sections = new ArrayList<>(List.of(new Section("", 0, () -> head)));
+        sorted.forEach((path, ring) ->
+                ring.after(after).forEach((first, page) -> sections.add(new Section(path, first, page.freeze()))));
+        return sections;
+    }
+
+    /** Returns a view of all events. */
+    Frozen freeze() {
+        List<Section> sections = sections(0);
+        return out -> {
+            for (Section section : sections) {
+                out.write(section.bytes());
             }
         };
     }
 
-    /** Adds what a view has written. */
+    /** Returns a view of what follows {@link Application#saveParts} beside a store: the events, if there are any, and the end. */
+    public Frozen freezeBeforeStore() {
+        return isUsed()
+                ? new WholeState(new TreeMap<>(Map.of(WholeState.EVENTS, freeze())), out -> {}, true, false)
+                : END_OF_PARTS;
+    }
+
+    /** Fills an empty feed from a stream that contains its sections and nothing else. */
     public void load(InputStream from) throws IOException {
-        WireInput head = WireInput.readFrom(from, ValueFormat.MOST_BYTES);
+        WireInput head = new WireInput(Section.read(from)).version(VERSION);
         newest = head.number();
         floor = head.number();
         for (long left = head.number(); left > 0; left--) {
@@ -80,12 +155,21 @@ public final class RetainedEvents {
         }
         for (long left = head.number(); left > 0; left--) {
             EventRing ring = ring(head.text(EventFormat.MAX_TEXT_BYTES));
-            ring.dropUpTo(head.number());
-            for (long pages = head.number(); pages > 0; pages--) {
-                ring.restore(WireInput.readFrom(from, Integer.MAX_VALUE - 8).whole(Page::read));
+            ring.dropped = head.number();
+            long bytes = head.number();
+            while (ring.bytes() < bytes) {
+                require(ring.restore(Section.read(from)), "a page is out of order");
             }
+            require(ring.bytes() == bytes, "a class has more bytes than it should");
         }
         head.end();
+        require(from.read() < 0, "bytes follow the last page");
+    }
+
+    private static void require(boolean holds, String defect) {
+        if (!holds) {
+            throw new MalformedException("the events are damaged: " + defect);
+        }
     }
 
     void clear() {

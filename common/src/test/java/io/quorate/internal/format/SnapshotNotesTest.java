@@ -254,6 +254,35 @@ class SnapshotNotesTest {
     }
 
     @ParameterizedTest
+    @MethodSource("withNotes")
+    void eventsThatLookLikeNotesLeaveTheRealOnesAlone(String formats) throws IOException {
+        Nested saved = new Nested(formats).filled(3);
+        RetainedEvents events = saved.application.feed().retained();
+        events.newest = ++events.floor;
+        events.ring("20").add(1, 1, 1, new Nested("gggg").filled(5).whole(), 1 << 20);
+
+        Nested loaded = new Nested(formats).loaded(saved.whole());
+
+        assertThat(loaded.content()).containsExactly(3L, 4L, 5L, 6L);
+        assertThat(loaded.application.feed().retained().bytes()).isEqualTo(events.bytes());
+        assertThat(loaded.whole()).isEqualTo(saved.whole());
+        assertThat(saved.find(saved.compared())).isEmpty();
+    }
+
+    /** An application can choose an event that gives its page any checksum. */
+    @ParameterizedTest
+    @ValueSource(strings = {"cccc", "gggg"})
+    void eventsThatEndLikeAFooterAreNotTakenForNotes(String formats) throws IOException {
+        byte[] imitation = new Nested("gggg").filled(3).whole();
+        Map<Integer, Frozen> events = Map.of(WholeState.EVENTS, out -> out.write(imitation));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
+        new WholeState(new TreeMap<>(events), out -> {}, false, false).save(bytes);
+
+        assertThat(new Nested(formats).find(bytes.toByteArray())).isEmpty();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"gggg", "cggg", "ccgc"})
     void notesOfAnUnknownVersionAreRefusedWithAdvice(String formats) throws IOException {
         Nested saved = new Nested(formats).filled(3);

@@ -3,7 +3,6 @@ package io.quorate.internal.state;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.internal.data.LogTime;
 import io.quorate.internal.data.OriginNumber;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Origin;
@@ -80,10 +79,11 @@ final class Origins {
     }
 
     /** Returns the head of a snapshot with this mark and this digest of the log. */
-    SnapshotHead head(Mark mark, long log, LogTime time, int version, Failures failures) {
+    SnapshotHead head(Mark mark, long log, ApplyContext context, Failures failures, boolean hasEvents) {
         SortedMap<NodeId, OriginRow> rows = new TreeMap<>();
         members.forEach((node, place) -> place.row().ifPresent(row -> rows.put(node, row)));
-        return new SnapshotHead(mark, log, time, version, inForce.orElseThrow(), rows, departed, failures);
+        return new SnapshotHead(
+                mark, log, context.time, context.version, inForce.orElseThrow(), rows, departed, failures, hasEvents);
     }
 
     /**

@@ -30,14 +30,14 @@ record PositionPieces(Store.Pieces pieces) {
         return (int) sum.getValue();
     }
 
-    private void put(long number, byte[] bytes) throws IOException {
+    void put(long number, byte[] bytes) throws IOException {
         ByteBuffer piece = ByteBuffer.allocate(bytes.length + Integer.BYTES);
         pieces.put(
                 number,
                 piece.put(bytes).putInt(checksum(number, bytes, bytes.length)).array());
     }
 
-    private ByteBuffer get(long number) throws IOException {
+    ByteBuffer get(long number) throws IOException {
         byte[] piece =
                 pieces.get(number).orElseThrow(() -> new MalformedException("its piece " + number + " is missing"));
         int length = piece.length - Integer.BYTES;
@@ -49,18 +49,23 @@ record PositionPieces(Store.Pieces pieces) {
 
     /** Returns the bytes of the pieces from one number up to, but without, another. */
     Input read(long first, long end) {
-        return new Input(this, first, end);
+        return new Input(this::get, first, end);
+    }
+
+    /** Returns the content of a piece by its number. */
+    interface Source {
+        ByteBuffer get(long number) throws IOException;
     }
 
     /** Reads one piece at a time. */
     static final class Input extends InputStream {
-        private final PositionPieces source;
+        private final Source source;
         private final long end;
         private long next;
         private long size;
         private ByteBuffer piece = ByteBuffer.allocate(0);
 
-        private Input(PositionPieces source, long first, long end) {
+        Input(Source source, long first, long end) {
             this.source = source;
             this.next = first;
             this.end = end;

@@ -2,6 +2,7 @@ package io.quorate.internal.state;
 
 import io.quorate.api.Store;
 import io.quorate.internal.format.Application;
+import io.quorate.internal.format.RetainedEvents;
 import io.quorate.internal.format.SnapshotInput;
 import io.quorate.internal.state.StorePosition.Range;
 import io.quorate.spi.Mark;
@@ -13,7 +14,7 @@ import java.util.Optional;
 /**
  * Gives a position its form, and reads it again. A small one is one array. A large one is written into pieces, and then
  * each commit adds only its changes, until those are as large as the rest. So over time, a commit costs about twice its
- * changes, and no copy of the position is in the heap. Runs on the applier's lane.
+ * changes, and no copy of the position is in the heap. Events have their own {@linkplain EventSlots slots}. Runs on the applier's lane.
  */
 final class PositionWriter {
     /** The room that a store needs for a piece, apart from its bytes. */
@@ -24,7 +25,10 @@ final class PositionWriter {
     private final Store<?> store;
     private final Optional<PositionPieces> pieces;
     private final int pieceBytes;
+    private final RetainedEvents feed;
+    private final EventSlots slots;
     private volatile Form form = Form.array(0);
+    private volatile long bytesInSlots;
 
     /**
      * The form of a position.
@@ -69,16 +73,20 @@ final class PositionWriter {
         this.store = store;
         this.pieces = store.pieces().map(PositionPieces::new);
         this.pieceBytes = pieceBytes;
+        this.feed = application.feed().retained();
+        this.slots = new EventSlots(feed, pieceBytes);
     }
 
     private void adopt(Form next) {
         form = next;
+        bytesInSlots = next.range.isPresent() ? feed.bytes() : 0;
         state.changes.restart(next.range.isPresent());
     }
 
     /** Gives the applier the state of a complete position. */
     void resume(StorePosition position, Mark mark) {
         adopt(Form.array(0));
+        slots.forget();
         if (position.range().isEmpty()) {
             state.resume(mark, new SnapshotInput(position.body(), position::body), () -> {});
             return;
@@ -92,6 +100,9 @@ final class PositionWriter {
             while (changes.hasMore()) {
                 state.changes.repeat(changes);
             }
+            if (range.slots() > 0) {
+                slots.load(pieces.orElseThrow(), range.slots());
+            }
         });
         adopt(new Form(position.range(), rest.size(), changes.size()));
     }
@@ -102,6 +113,7 @@ final class PositionWriter {
             pieces.get().pieces().removeBefore(Long.MAX_VALUE);
         }
         store.commit(StorePosition.incomplete(cluster));
+        slots.forget();
         adopt(Form.array(0));
     }
 
@@ -117,23 +129,33 @@ final class PositionWriter {
         PositionPieces.Output out = new PositionPieces.Output(pieces, range.end(), pieceBytes, 0);
         state.changes.write(out);
         out.endPiece();
-        Range longer = new Range(range.first(), range.changes(), out.end());
+        Range longer = new Range(range.first(), range.changes(), out.end(), writeEvents());
         return inPieces(cluster, mark, new Form(Optional.of(longer), form.bytes, form.changedBytes + out.size()));
     }
 
     /** Prepares the present position without changes: as one array if it fits into a piece, and otherwise in pieces. */
     Prepared prepareWhole(long cluster, Mark mark) throws IOException {
         SnapshotPreface preface = state.preface(mark);
-        PositionPieces.Output out = new PositionPieces.Output(pieces, form.end(), pieceBytes, pieceBytes);
+        long mostKept = needsSlots() ? 0 : pieceBytes;
+        PositionPieces.Output out = new PositionPieces.Output(pieces, form.end(), pieceBytes, mostKept);
         preface.sessions().write(out);
         preface.timers().write(out);
-        application.save(out);
+        application.saveParts(out);
+        (needsSlots() ? RetainedEvents.END_OF_PARTS : feed.freezeBeforeStore()).save(out);
         out.endPiece();
         if (out.isInPieces()) {
-            Range range = new Range(form.end(), out.end(), out.end());
+            Range range = new Range(form.end(), out.end(), out.end(), writeEvents());
             return inPieces(cluster, mark, new Form(Optional.of(range), out.size(), 0));
         }
         return new Prepared(StorePosition.whole(cluster, head(mark), out.kept()), Form.array(out.size()));
+    }
+
+    private boolean needsSlots() {
+        return pieces.isPresent() && feed.isUsed();
+    }
+
+    private long writeEvents() throws IOException {
+        return needsSlots() ? slots.write(pieces.orElseThrow()) : 0;
     }
 
     private Prepared inPieces(long cluster, Mark mark, Form next) throws IOException {
@@ -149,7 +171,7 @@ final class PositionWriter {
     /** Returns the bytes that {@link #resume} would read. Any thread may call this. */
     long bytes() {
         Form now = form;
-        return now.bytes + now.changedBytes;
+        return now.bytes + now.changedBytes + bytesInSlots;
     }
 
     boolean isInPieces() {

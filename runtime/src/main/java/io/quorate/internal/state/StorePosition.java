@@ -18,6 +18,7 @@ import java.util.zip.CRC32C;
  * <pre>
  * int 1 | long cluster | head | rest                                       | int CRC-32C of all bytes before it
  * int 2 | long cluster | long first | long changes | long end | head       | int CRC-32C of all bytes before it
+ * int 3 | long cluster | the same three longs | long slots | head          | int CRC-32C of all bytes before it
  * </pre>
  *
  * The head and the rest are the beginning of a snapshot, up to the bytes of the store: sessions, timers and parts. Without
@@ -25,10 +26,13 @@ import java.util.zip.CRC32C;
  *
  * <p>Format 2 is for large positions. It names {@linkplain PositionPieces pieces}: first those with the rest as it was at
  * an earlier commit, and then those with its {@linkplain PositionChanges changes}.
+ *
+ * <p>Format 3 adds the number of {@linkplain EventSlots slots}, which hold the events. A store without pieces has them in the rest.
  */
 public final class StorePosition {
     private static final int VERSION = 1;
     private static final int IN_PIECES = 2;
+    private static final int WITH_EVENTS = 3;
     private static final int HEAD = Integer.BYTES + Long.BYTES;
     private static final int FRAME = HEAD + Integer.BYTES;
 
@@ -36,9 +40,11 @@ public final class StorePosition {
     private final Optional<Range> range;
     private final Optional<Mark> mark;
 
-    /** The numbers of the first piece, of the first one with changes, and of the one after the last. */
-    record Range(long first, long changes, long end) {
-        static final int BYTES = 3 * Long.BYTES;
+    /** The numbers of the first piece, of the first one with changes, and of the one after the last; and the number of slots. */
+    record Range(long first, long changes, long end, long slots) {
+        int bytes() {
+            return (slots > 0 ? 4 : 3) * Long.BYTES;
+        }
     }
 
     private StorePosition(byte[] bytes, Optional<Range> range) throws IOException {
@@ -66,10 +72,13 @@ public final class StorePosition {
 
     /** Encodes a position that has pieces. */
     static byte[] inPieces(long cluster, byte[] head, Range range) {
-        ByteBuffer all = ByteBuffer.allocate(FRAME + Range.BYTES + head.length);
-        all.putInt(IN_PIECES).putLong(cluster);
-        all.putLong(range.first).putLong(range.changes).putLong(range.end).put(head);
-        return all.putInt(checksum(all.array())).array();
+        ByteBuffer all = ByteBuffer.allocate(FRAME + range.bytes() + head.length);
+        all.putInt(range.slots > 0 ? WITH_EVENTS : IN_PIECES).putLong(cluster);
+        all.putLong(range.first).putLong(range.changes).putLong(range.end);
+        if (range.slots > 0) {
+            all.putLong(range.slots);
+        }
+        return all.put(head).putInt(checksum(all.array())).array();
     }
 
     /**
@@ -83,12 +92,14 @@ public final class StorePosition {
             throw new MalformedException("its checksum is wrong");
         }
         int version = all.getInt(0);
-        if (version == IN_PIECES && bytes.length > FRAME + Range.BYTES) {
+        if ((version == IN_PIECES || version == WITH_EVENTS) && bytes.length > FRAME + 4 * Long.BYTES) {
             all.position(HEAD);
-            return new StorePosition(bytes, Optional.of(new Range(all.getLong(), all.getLong(), all.getLong())));
+            Range range =
+                    new Range(all.getLong(), all.getLong(), all.getLong(), version == IN_PIECES ? 0 : all.getLong());
+            return new StorePosition(bytes, Optional.of(range));
         } else if (version != VERSION) {
             throw new MalformedException(
-                    "it has format " + version + ", but this release reads formats " + VERSION + " and " + IN_PIECES);
+                    "it has format " + version + ", but this release reads formats " + VERSION + " to " + WITH_EVENTS);
         }
         return new StorePosition(bytes, Optional.empty());
     }
@@ -102,8 +113,9 @@ public final class StorePosition {
         Optional<StorePosition> found = of(store);
         Optional<Range> range = found.flatMap(StorePosition::range);
         if (range.isPresent()) {
-            PositionPieces.of(store)
-                    .read(range.get().first, range.get().end)
+            PositionPieces pieces = PositionPieces.of(store);
+            pieces.read(range.get().first, range.get().end).transferTo(OutputStream.nullOutputStream());
+            pieces.read(EventSlots.FIRST, EventSlots.FIRST + range.get().slots)
                     .transferTo(OutputStream.nullOutputStream());
         }
         return found;
@@ -138,7 +150,7 @@ public final class StorePosition {
 
     /** Returns the head, and the rest unless that is in pieces. */
     InputStream body() {
-        int from = HEAD + (range.isPresent() ? Range.BYTES : 0);
+        int from = HEAD + range.map(Range::bytes).orElse(0);
         return new ByteArrayInputStream(bytes, from, bytes.length - from - Integer.BYTES);
     }
 }
