@@ -10,9 +10,16 @@ import io.quorate.internal.messages.RemoteAnswer.Applied;
 import io.quorate.internal.messages.RemoteRequest;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/** Pulls applied commands, one block after the other. It asks for the next block when the subscriber has taken the last. */
+/**
+ * Pulls applied commands, one block after the other. It asks for the next block when the subscriber has taken the last. If a node
+ * lacks the next command, the subscription ends only after each other address has had one chance.
+ */
 final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscription {
     private static final GuardedLogger LOG = new GuardedLogger(RemoteSubscription.class);
     private static final int PAUSE_TICKS = Ticks.ofMillis(1_000);
@@ -30,6 +37,13 @@ final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscri
     private String refusal = "";
     /** The link that brought the refusal. Another one may hold the request without an answer, having accepted it. */
     private NodeLink refusedOn;
+
+    /** The indexes after which the nodes at some addresses have commands, as far as they have said so. */
+    private final Map<String, Long> beginnings = new HashMap<>();
+    /** The addresses that have not served this subscription in the present search. */
+    private final Set<String> skipped = new HashSet<>();
+    /** The index in the last node's answer that it lacks the next command; 0 unless a search is under way. */
+    private long behind;
 
     RemoteSubscription(ClientCore core, long after, RemoteSubscriber subscriber) {
         super(core);
@@ -68,10 +82,18 @@ final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscri
         String before = refusal;
         refusal = "";
         if (answer instanceof RemoteAnswer.Commands block) {
+            behind = 0;
+            skipped.clear();
             AnswerReader reader = core.contact.reader();
             run(() -> deliver(block, reader));
-        } else if (answer instanceof RemoteAnswer.Behind behind) {
-            run(() -> endBehind(behind.index(), BehindReasons.EITHER));
+        } else if (answer instanceof RemoteAnswer.Behind lack) {
+            behind = lack.index();
+            beginnings.put(core.contact.open().address(), behind);
+            beginnings.put(core.contact.open().member, behind);
+            seek();
+        } else if (answer instanceof RemoteAnswer.Failure && isSeeking()) {
+            skip(core.contact.open().address());
+            seek();
         } else if (answer instanceof RemoteAnswer.Failure failure) {
             refusal = "a subscription waits, because " + failure.reason();
             refusedOn = core.contact.open();
@@ -82,6 +104,36 @@ final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscri
         } else {
             repeat(ClientCore.RETRY_TICKS);
         }
+    }
+
+    /** Repeats the request during the search, so that each answer takes the search one step further. */
+    private void seek() {
+        long index = behind;
+        if (core.contact.seek(this)) {
+            repeat(ClientCore.RETRY_TICKS);
+        } else {
+            run(() -> endBehind(index, BehindReasons.ON_NO_NODE));
+        }
+    }
+
+    boolean isSeeking() {
+        return behind > 0 && isOpen();
+    }
+
+    /** Leaves an address out of the present search. */
+    void skip(String address) {
+        if (isSeeking()) {
+            skipped.add(address);
+        }
+    }
+
+    boolean mayAsk(String address) {
+        return !avoids(address) && !skipped.contains(address);
+    }
+
+    @Override
+    boolean avoids(String address) {
+        return after < beginnings.getOrDefault(address, 0L);
     }
 
     private void run(Runnable calls) {
