@@ -1,6 +1,7 @@
 package io.quorate.internal.apply;
 
 import io.quorate.api.EntryKind;
+import io.quorate.internal.messages.BehindReasons;
 import io.quorate.internal.session.SessionEntry;
 import io.quorate.spi.EntryBlock;
 import java.nio.ByteBuffer;
@@ -28,6 +29,8 @@ public final class AppliedCommands {
 
     private long bytes;
     private long begin;
+    /** The last index that only a snapshot covers. */
+    private long covered;
 
     /** Applied commands, with their indexes. */
     public interface Receiver {
@@ -57,6 +60,12 @@ public final class AppliedCommands {
      */
     public void jumped(long index) {
         begin = Math.max(begin, index);
+        covered = Math.max(covered, index);
+    }
+
+    /** Returns the reason why the commands after an index cannot be found. */
+    String whyMissing(long after) {
+        return after >= covered && after < begin ? BehindReasons.FORGOTTEN : BehindReasons.NOT_IN_LOG;
     }
 
     /**
@@ -73,8 +82,9 @@ public final class AppliedCommands {
         while (!exceptions.isEmpty() && (bytes > MOST_BYTES || exceptions.firstKey() <= base)) {
             Map.Entry<Long, Optional<byte[]>> oldest = exceptions.pollFirstEntry();
             bytes -= size(oldest.getValue());
-            jumped(oldest.getKey());
+            begin = Math.max(begin, oldest.getKey());
         }
+        covered = Math.max(covered, base);
     }
 
     private static long size(Optional<byte[]> command) {

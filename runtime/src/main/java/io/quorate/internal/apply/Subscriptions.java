@@ -6,7 +6,6 @@ import io.quorate.api.Subscription;
 import io.quorate.internal.format.CommandFormat;
 import io.quorate.internal.lanes.Guard;
 import io.quorate.internal.log.EntryLoader;
-import io.quorate.internal.messages.BehindReasons;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
@@ -110,8 +109,8 @@ public final class Subscriptions {
         }
 
         @Override
-        void behind(long index) {
-            subscriber.behind(index, BehindReasons.NOT_IN_LOG);
+        void behind(long index, String reason) {
+            subscriber.behind(index, reason);
         }
     }
 
@@ -131,7 +130,7 @@ public final class Subscriptions {
         }
 
         @Override
-        void behind(long index) {
+        void behind(long index, String reason) {
             puller.behind(index);
         }
     }
@@ -159,18 +158,22 @@ public final class Subscriptions {
 
         abstract void deliver(AppliedCommands.Part part);
 
-        abstract void behind(long index);
+        abstract void behind(long index, String reason);
 
         @Override
         public void close() {
             isClosed = true;
         }
 
-        void endBehind(long index) {
-            if (!isClosed) {
-                behind(index);
-                isClosed = true;
-            }
+        void endBehind() {
+            long index = begin();
+            String reason = log.whyMissing(after);
+            run(() -> {
+                if (!isClosed) {
+                    behind(index, reason);
+                    isClosed = true;
+                }
+            });
         }
 
         int blockBudget() {
@@ -232,9 +235,8 @@ public final class Subscriptions {
 
         /** Begins the task, unless it needs the disk. Returns false in that case. */
         boolean beginsFromMemory() {
-            long begin = begin();
-            if (isClosed || after < begin) {
-                run(() -> endBehind(begin));
+            if (isClosed || after < begin()) {
+                endBehind();
                 return true;
             }
             Optional<EntryBlock> cached = entries.cache().readOn(after + 1, applied, blockBudget());
@@ -243,9 +245,8 @@ public final class Subscriptions {
         }
 
         void loaded(EntryBlock block) {
-            long begin = begin();
             if (after < log.begin()) {
-                run(() -> endBehind(begin));
+                endBehind();
             } else {
                 // A copy, because a part of a larger block would keep all of it in memory.
                 AppliedCommands.Part part = log.of(after + 1, EntryBlock.joined(List.of(block)));

@@ -38,6 +38,18 @@ class AppliedCommandsTest {
     }
 
     @Test
+    void theLimitIsBlamedOnlyForCommandsThatTheLogWouldCover() {
+        applied.jumped(3);
+        applied.add(Map.of(9L, Optional.of(new byte[8 << 20])), 0);
+        assertThat(applied.whyMissing(2)).contains("no longer in its log");
+        assertThat(applied.whyMissing(3)).contains("8 MiB", "events(");
+
+        applied.add(Map.of(), 5);
+        assertThat(applied.whyMissing(4)).contains("no longer in its log");
+        assertThat(applied.whyMissing(5)).contains("8 MiB");
+    }
+
+    @Test
     void entriesOfTheFrameworkAreNoCommands() {
         Origin n1 = new Origin(NodeId.of("n1"), 1);
         EntryBlock sessions = new EntryBlock.Builder()
