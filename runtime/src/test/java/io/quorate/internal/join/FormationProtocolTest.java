@@ -269,7 +269,9 @@ class FormationProtocolTest {
         FormationProtocol wiped = forming("n1", plan);
         wiped.genesis(plan.genesis(Map.of(NodeId.of("n1"), new UUID(9, 9), NodeId.of("n2"), incarnation("n2"))));
         assertThat(wiped.formed()).isEmpty();
-        assertThat(wiped.waitsFor()).contains("n1 is already a member with its earlier directory");
+        assertThat(wiped.waitsFor())
+                .contains("n1 is already a member with its earlier directory", "no older copy", "quorate recover")
+                .doesNotContain("--replace");
     }
 
     /** All first members have new directories, but one of them knows that the cluster still exists elsewhere. */

@@ -129,8 +129,9 @@ public final class LogInspection {
     private void checkUse() throws IOException {
         if (state.segments.isEmpty() && disk.list().contains(RealDisk.LOCK)) {
             throw new IOException(disk.path() + ": a replica has used this directory, but there is no segment of the"
-                    + " log. If the node was a member, its log was deleted: restore the directory, or replace the node."
-                    + " For that, run on the machine of another member: quorate admin --connect HOST:PORT reconfigure"
+                    + " log. If the node was a member, its log was deleted. Do not put back an older copy of it."
+                    + " Replace the node while the other members serve clients, and otherwise see docs/disaster.md."
+                    + " To replace it, run on the machine of another member: quorate admin --connect HOST:PORT reconfigure"
                     + " --replace NODE");
         }
     }

@@ -129,7 +129,8 @@ final class LogInspectionTest {
         assertThat(look().problem().orElseThrow()).contains("there are snapshots, but no segment");
         files.clear();
         files.put(RealDisk.LOCK, "4711\n".getBytes(UTF_8));
-        assertThat(look().problem().orElseThrow()).contains("has used this directory, but there is no segment");
+        assertThat(look().problem().orElseThrow())
+                .contains("has used this directory, but there is no segment", "Do not put back an older copy");
     }
 
     /** Recovery ignores a snapshot with flipped bits. It refuses a renamed snapshot and one of another release. */
