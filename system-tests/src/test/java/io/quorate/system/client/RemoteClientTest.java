@@ -13,6 +13,7 @@ import io.quorate.api.Consistency;
 import io.quorate.api.Context;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
+import io.quorate.api.ReplicaStatus;
 import io.quorate.api.StartException;
 import io.quorate.api.StartException.Subject;
 import io.quorate.api.StateMachine;
@@ -171,18 +172,23 @@ class RemoteClientTest {
     }
 
     @Test
-    void theHealthNamesASubscriptionThatTheNodeRefuses() {
-        try (var members = new Members<>(
-                        directory, 1, StateMachine.of(Bank::new), "clients.allow.anonymous = [subscribe]");
+    void theHealthNamesARefusedSubscriptionUntilItsConnectionEnds() {
+        String allowed = "clients.allow.anonymous = [subscribe]";
+        try (var members = single(allowed);
                 var client = to(members).connect(Bank.MACHINE)) {
-            client.subscribe(0, new Subscriber() {
+            client.subscribe(1_000, new Subscriber() {
                 @Override
                 public void applied(long index, Command<?, ?> command) {}
 
                 @Override
                 public void behind(long index) {}
             });
-            await().until(() -> client.health().detail().contains("n1 keeps no results"));
+            members.restart("n1", "clients.allow.anonymous = [Balance]");
+            await().until(() -> client.health().detail().contains("a subscription waits, because"));
+
+            // The node holds the accepted request without an answer, because it has nothing to deliver.
+            members.restart("n1", allowed);
+            await().until(() -> client.health().equals(ReplicaStatus.Health.SERVING));
         }
     }
 

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * An entry of the log has the same effect in the baseline and the present build. n1 and n2 run the baseline throughout. n3 moves to the present
  * build, replays their log, writes entries of its own, and returns to the baseline.
  *
- * <p>The traces compare which commands were applied, and the result of each one. {@code admin check} compares the bytes
- * of the states, which include sessions and waiting timers.
+ * <p>The traces compare which commands were applied. {@code admin check} compares the bytes
+ * of the states, which include the results in sessions, and waiting timers.
  */
 @Tag(Baseline.TAG)
 @ResourceLock(Cluster.MANY)
@@ -36,7 +36,7 @@ class SameLogTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("protocols")
-    void aLogGivesTheSameResultsAndTheSameStateInBothBuilds(String protocol) throws IOException {
+    void aLogGivesTheSameCommandsAndTheSameStateInBothBuilds(String protocol) throws IOException {
         Build release = Build.of(Baseline.newest());
         try (HostProcess old = new HostProcess(release, directory.resolve("release.log"));
                 HostProcess present = new HostProcess(release.upgraded(), directory.resolve("present.log"))) {

@@ -323,29 +323,6 @@ class ClientFailoverTest {
         assertThat(await(client.propose(new Repeat())).orThrow()).isEqualTo("abbbabbb");
     }
 
-    @Test
-    void theRefusalOfASubscriptionEndsWithItsConnection() {
-        start(Protocols.RAFT);
-        String node = follower();
-        process = new SimClient<>(cluster, FIRST, List.of(node));
-        client = process.client();
-        client.subscribe(1_000, new Subscriber() {
-            @Override
-            public void applied(long index, Command<?, ?> command) {}
-
-            @Override
-            public void behind(long index) {}
-        });
-        until(() -> client.health().detail().contains("keeps no results"));
-        assertThat(process.node()).contains(node);
-
-        // The node holds the accepted request without an answer, because it has nothing to deliver.
-        cluster.crash(node);
-        cluster.restart(node, FIRST);
-
-        until(() -> client.health().equals(ReplicaStatus.Health.SERVING));
-    }
-
     @ParameterizedTest
     @EnumSource
     void aRecoveryEndsOpenCommandsSessionsAndSubscriptions(Protocols protocol) {

@@ -40,21 +40,17 @@ public class Trace implements Subscriber {
 
     @Override
     public final void applied(long index, Command<?, ?> command) {
-        add(index, command, "");
+        // A later release may add components to its own commands.
+        boolean isOfProgram = command.getClass().getName().startsWith(Trace.class.getPackageName());
+        lines.add(index + " " + command.getClass().getSimpleName() + " " + (isOfProgram ? show(command) : ""));
+        if (index >= last) {
+            text.complete(String.join("\t", lines));
+        }
     }
 
     @Override
     public final void behind(long index) {
         text.completeExceptionally(new IllegalStateException("the replica has not applied the log before " + index));
-    }
-
-    protected final void add(long index, Command<?, ?> command, String rest) {
-        // A later release may add components to its own commands.
-        boolean isOfProgram = command.getClass().getName().startsWith(Trace.class.getPackageName());
-        lines.add(index + " " + command.getClass().getSimpleName() + " " + (isOfProgram ? show(command) : "") + rest);
-        if (index >= last) {
-            text.complete(String.join("\t", lines));
-        }
     }
 
     /** Returns a text that depends only on the content of a value. */
