@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
@@ -39,6 +40,8 @@ public final class RetainedEvents {
     final Map<String, EventRing> rings = new ConcurrentHashMap<>();
     /** Maps the position before each gap to the last position in it. */
     final NavigableMap<Long, Long> gaps = new TreeMap<>();
+
+    private final AtomicLong filledBytes = new AtomicLong();
 
     long newest;
     /** The position that precedes the next event: the newest one, or the end of a gap. */
@@ -77,7 +80,7 @@ public final class RetainedEvents {
     }
 
     EventRing ring(String path) {
-        return rings.computeIfAbsent(path, first -> new EventRing());
+        return rings.computeIfAbsent(path, first -> new EventRing(filledBytes));
     }
 
     /** Remembers that no event has a position after the first number, up to the second one. */
@@ -101,6 +104,11 @@ public final class RetainedEvents {
     /** Returns the size of all pages. */
     public long bytes() {
         return rings.values().stream().mapToLong(EventRing::bytes).sum();
+    }
+
+    /** Returns the size of all pages that commands have filled in this process. Any thread may call this. */
+    public long filledBytes() {
+        return filledBytes.get();
     }
 
     /** Passes on the path of each class, with the position of its newest event that is no longer retained. */

@@ -208,6 +208,11 @@ public final class Committer {
         return positions.bytes();
     }
 
+    /** Returns a sum that grows with the size of the emitted events. Any thread may call this. */
+    public long emittedBytes() {
+        return positions.emittedBytes();
+    }
+
     /** Returns the bytes that each commit writes whatever has changed, because the store has no pieces; otherwise 0. */
     public long fixedBytes() {
         return positions.fixedBytes();

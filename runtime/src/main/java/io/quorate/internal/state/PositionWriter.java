@@ -174,6 +174,10 @@ final class PositionWriter {
         return now.bytes + now.changedBytes + bytesInSlots;
     }
 
+    long emittedBytes() {
+        return feed.filledBytes();
+    }
+
     boolean isInPieces() {
         return form.range.isPresent();
     }

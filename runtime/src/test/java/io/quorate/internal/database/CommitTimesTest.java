@@ -21,6 +21,20 @@ class CommitTimesTest {
     }
 
     @Test
+    void manyEventsMakeOneCommitDueUnlessEachCommitWritesAllOfThem() {
+        CommitTimes emitting = new CommitTimes(1_000);
+        emitting.emitted(1 << 20);
+        assertThat(emitting.isDue()).isFalse();
+        emitting.emitted(2 << 20);
+        assertThat(emitting.isDue()).isTrue();
+        emitting.requested();
+        assertThat(emitting.isDue()).isFalse();
+        emitting.committed(2 << 20);
+        emitting.emitted(4 << 20);
+        assertThat(emitting.isDue()).isFalse();
+    }
+
+    @Test
     void aCommandIsCommittedAfterASecondAndOnlyOnce() {
         times.handed(1, 50, false);
         assertThat(ticksUntilDue()).isEqualTo(SECOND);

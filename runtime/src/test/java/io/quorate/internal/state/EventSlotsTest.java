@@ -92,6 +92,18 @@ class EventSlotsTest {
     }
 
     @Test
+    void untilTheFirstEventADeclarationChangesNoByte() throws IOException {
+        PositionStore without = new PositionStore();
+        StoredNode other = new StoredNode(without, 1, PIECE).apply(new Schedule(3));
+        StoredNode node = start().apply(new Schedule(3));
+        other.committer.commit();
+        node.committer.commit();
+        assertThat(node.state()).isEqualTo(other.state());
+        assertThat(store.position.orElseThrow()).isEqualTo(without.position.orElseThrow());
+        assertThat(store.committed).isEmpty();
+    }
+
+    @Test
     void noCommitWritesOldPagesAgainAndDroppedOnesTakeNoRoom() throws IOException {
         StoredNode node = withFullRetention();
         for (int i = 0; i < 500; i++) {
@@ -103,6 +115,7 @@ class EventSlotsTest {
         assertThat(storedBytes()).isBetween((long) RETAINED, RETAINED * 21L / 20);
         assertThat(store.committed).hasSizeLessThan(80);
         assertThat(node.committer.positionBytes()).isGreaterThan(RETAINED);
+        assertThat(node.committer.emittedBytes()).as("since the start").isBetween(1_900_000L, 2_100_000L);
     }
 
     @Test
