@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A position in pieces, with every kind of change: a used and a removed session, a new and a fired timer, and a part. */
@@ -72,17 +73,19 @@ final class PieceSamples {
     }
 
     /** The parts of a replica that use its store. */
-    private static final class Node {
+    static final class Node {
         final PiecesStore store;
         final Application<StringBuilder> application;
         final Applier applier;
         final Committer committer;
 
         Node(PiecesStore store) {
+            this(store, machine -> machine.command(1, Append.class).with(100, StoreSamples.PART));
+        }
+
+        Node(PiecesStore store, UnaryOperator<StateMachine<StringBuilder>> types) {
             this.store = store;
-            application = new Application<>(StateMachine.<StringBuilder>stored(directory -> store)
-                    .command(1, Append.class)
-                    .with(100, StoreSamples.PART));
+            application = new Application<>(types.apply(StateMachine.stored(directory -> store)));
             try {
                 application.stored().orElseThrow().open(Path.of("unused"));
             } catch (IOException e) {
@@ -108,7 +111,7 @@ final class PieceSamples {
     }
 
     /** Keeps only a position and its pieces. */
-    private static final class PiecesStore extends FakeStore<StringBuilder> implements Store.Pieces {
+    static final class PiecesStore extends FakeStore<StringBuilder> implements Store.Pieces {
         private final TreeMap<Long, byte[]> pieces = new TreeMap<>();
 
         PiecesStore() {

@@ -69,6 +69,7 @@ class RecordedBytesTest {
                         ApplicationSamples.all(),
                         StoreSamples.all(),
                         PieceSamples.all(),
+                        EventSamples.all(),
                         FailureSamples.all(),
                         MessageSamples.all(),
                         AdminSamples.all(),
