@@ -48,10 +48,19 @@ class IdleTimeTest {
         }
     }
 
+    record Repeat(Duration period) implements Command<Bell, Long> {
+        @Override
+        public Long apply(Bell bell, Context context) {
+            bell.rung.add(context.date());
+            return context.after(period, this);
+        }
+    }
+
     private static final StateMachine<Bell> MACHINE = StateMachine.of(Bell::new)
             .command(1, Wind.class)
             .command(2, SetTo.class)
             .command(3, Ring.class)
+            .command(4, Repeat.class)
             .with(100, Coordination.MACHINE);
 
     private TestCluster<Bell> cluster = TestCluster.of(3, MACHINE);
@@ -105,6 +114,21 @@ class IdleTimeTest {
             Instant due = begin.plus(Duration.ofDays(day));
             assertThat(rung.get(day - 1)).isBetween(due, due.plusSeconds(3));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {200, 1_000, 7_000})
+    void aRecurringTimerRunsAsOftenInOneLongAdvanceAsInShortOnes(int periodMillis) {
+        propose(new Repeat(Duration.ofMillis(periodMillis)));
+        cluster.advance(Duration.ofSeconds(35));
+        cluster.advance(Duration.ofSeconds(35));
+        List<Instant> inShortSteps = rung();
+
+        cluster = TestCluster.of(3, MACHINE);
+        propose(new Repeat(Duration.ofMillis(periodMillis)));
+        cluster.advance(Duration.ofSeconds(70));
+
+        assertThat(rung()).hasSize(1 + 70_000 / periodMillis).isEqualTo(inShortSteps);
     }
 
     @Test
