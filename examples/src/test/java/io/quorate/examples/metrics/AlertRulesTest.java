@@ -16,7 +16,7 @@ class AlertRulesTest {
     void eachAlertHasASeverity() throws IOException {
         List<String> parts = List.of(Files.readString(Promtool.RULES).split("- alert: "));
         assertThat(parts.subList(1, parts.size()))
-                .hasSize(13)
+                .hasSize(14)
                 .allSatisfy(alert -> assertThat(alert).containsPattern("labels: \\{ severity: (critical|warning) }"));
     }
 
@@ -36,6 +36,6 @@ class AlertRulesTest {
         Promtool.assumeInstalled();
         Child.Result result = Promtool.run("check", "rules", Promtool.RULES.toString());
         assertThat(result.exitCode()).as(result.output()).isZero();
-        assertThat(result.output()).contains("13 rules found");
+        assertThat(result.output()).contains("14 rules found");
     }
 }

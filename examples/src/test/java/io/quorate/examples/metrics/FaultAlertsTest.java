@@ -1,10 +1,12 @@
 package io.quorate.examples.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Quorate;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.EventsLostException;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
@@ -127,6 +129,30 @@ class FaultAlertsTest {
         bells.replica("n1").propose(new Ring(false)).join().orThrow();
         watch(bells);
         assertThat(alerts()).containsExactly("QuorateTimerFailed");
+    }
+
+    record Chime(String tune) implements Command<Bell, Void> {
+        @Override
+        public Void apply(Bell bell, Context context) {
+            context.emit(this);
+            return null;
+        }
+    }
+
+    @Test
+    void aConsumerBeyondTheRetention() throws IOException {
+        var bells = TestCluster.of(
+                3, StateMachine.of(Bell::new).command(1, Chime.class).event(Chime.class, 64 << 10));
+        for (int i = 0; i < 20; i++) {
+            bells.replica("n1").propose(new Chime("a".repeat(10_000))).join().orThrow();
+        }
+        watch(bells);
+        watch(bells);
+        assertThat(alerts()).as("dropping old events is no loss").isEmpty();
+        assertThatThrownBy(bells.replica("n1").events(Chime.class, 0)::join)
+                .hasCauseInstanceOf(EventsLostException.class);
+        watch(bells);
+        assertThat(alerts()).containsExactly("QuorateEventsLost");
     }
 
     @Tag("search")

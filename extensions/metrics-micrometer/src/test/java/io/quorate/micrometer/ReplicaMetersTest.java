@@ -15,6 +15,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.testkit.TestCluster;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,7 +23,8 @@ import org.junit.jupiter.api.Test;
 
 /** Reads the metrics as Prometheus gets them from an application with Micrometer. */
 class ReplicaMetersTest {
-    private static final StateMachine<Sum> MACHINE = StateMachine.of(Sum::new).command(1, Add.class);
+    private static final StateMachine<Sum> MACHINE =
+            StateMachine.of(Sum::new).command(1, Add.class).event(Add.class, 64 << 10);
 
     static final class Sum {
         private long sum;
@@ -31,6 +33,7 @@ class ReplicaMetersTest {
     record Add(long amount) implements Command<Sum, Long> {
         @Override
         public Long apply(Sum state, Context context) {
+            context.emit(this);
             return state.sum += amount;
         }
     }
@@ -58,8 +61,9 @@ class ReplicaMetersTest {
 
     @Test
     void aCounterThatIsMissingAtTheStartAppearsLater() {
-        TestCluster<Sum> failing =
-                TestCluster.of(3, StateMachine.of(Sum::new).failingAlone().command(1, Add.class));
+        TestCluster<Sum> failing = TestCluster.of(
+                3,
+                StateMachine.of(Sum::new).failingAlone().command(1, Add.class).event(Add.class, 64 << 10));
         failing.replica("n1").propose(new Add(1)).join().orThrow();
         failing.isolate("n1");
         failing.restart("n1");
@@ -68,6 +72,26 @@ class ReplicaMetersTest {
         failing.heal();
         failing.replica("n1").propose(new Add(1)).join().orThrow();
         assertThat(scrape()).contains("quorate_commands_thrown_total 0.0");
+    }
+
+    @Test
+    void aClassShowsTheAgeOfAnEventThatIsEmittedAfterTheBinding() {
+        new ReplicaMeters(replica).bindTo(registry);
+        String age = "quorate_oldest_event_age_seconds{class=\"" + Add.class.getName() + "\"} ";
+        assertThat(scrape()).contains(age + "0.0", "quorate_event_losses_total 0.0");
+        replica.propose(new Add(1)).join().orThrow();
+        cluster.advance(Duration.ofSeconds(3));
+        replica.propose(new Add(2)).join().orThrow();
+        assertThat(scrape()).contains(age + "3.0");
+    }
+
+    @Test
+    void aSnapshotShowsItsPause() {
+        new ReplicaMeters(replica).bindTo(registry);
+        replica.propose(new Add(1)).join().orThrow();
+        assertThat(scrape()).contains("quorate_snapshot_pause_seconds 0.0");
+        replica.snapshot().join();
+        assertThat(registry.get("quorate.snapshot.pause").gauge().value()).isPositive();
     }
 
     @Test

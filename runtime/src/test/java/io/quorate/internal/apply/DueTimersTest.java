@@ -24,7 +24,7 @@ class DueTimersTest {
 
     private boolean hasLeases;
     private final DueTimers timers =
-            new DueTimers(leader.clock(), table.timers(), lane, loop, this::append, () -> hasLeases);
+            new DueTimers(leader.clock(), leader.order(), table.timers(), lane, loop, this::append, () -> hasLeases);
     private boolean isRefused;
     private long last;
 

@@ -31,6 +31,7 @@ import io.quorate.internal.read.ReadScheduler;
 import io.quorate.internal.read.Reads;
 import io.quorate.internal.request.ClientRequests;
 import io.quorate.internal.request.ClusterClock;
+import io.quorate.internal.request.LeaderClock;
 import io.quorate.internal.session.SessionBounds;
 import io.quorate.internal.wire.Frame;
 import io.quorate.internal.wire.Outbox;
@@ -85,7 +86,8 @@ class EpochRunTest {
             reads,
             new Sessions<>("toy", loop, path.proposals(), path.forwarder(), SessionBounds.DEFAULT, null),
             new OpenWatches(1, applier, () -> 0),
-            new ClusterClock(N1.id(), ClusterClock.Source.SYSTEM));
+            new ClusterClock(N1.id(), ClusterClock.Source.SYSTEM),
+            new LeaderClock().order());
 
     private final List<String> transportCalls = new ArrayList<>();
     private final Outbox outbox = new Outbox(

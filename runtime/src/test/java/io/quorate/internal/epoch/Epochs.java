@@ -9,6 +9,7 @@ import io.quorate.internal.log.ConfigurationHistory;
 import io.quorate.internal.log.LocalLog;
 import io.quorate.internal.request.ClientRequests;
 import io.quorate.internal.request.ClusterClock;
+import io.quorate.internal.request.LeaderClock;
 import io.quorate.spi.Ballot;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Protocol;
@@ -48,7 +49,13 @@ public final class Epochs {
         ReadyExecutor executor = new ReadyExecutor(
                 core, new Epoch(0, status.configuration()), 0, new LocalLog(null, history, null), null);
         ClientRequests<?> requests = new ClientRequests<>(
-                null, null, null, null, null, new ClusterClock(me.node(), ClusterClock.Source.SYSTEM));
+                null,
+                null,
+                null,
+                null,
+                null,
+                new ClusterClock(me.node(), ClusterClock.Source.SYSTEM),
+                new LeaderClock().order());
         return new EpochRun(me, new EpochRun.Core(null, core, 0, 1), executor, requests);
     }
 }

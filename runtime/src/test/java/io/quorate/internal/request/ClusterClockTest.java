@@ -64,6 +64,17 @@ class ClusterClockTest {
 
     /** Such a time would get into the log. No replica could read the stamps of the next leader, also after a restart. */
     @Test
+    void aLeaderThatNeedsADateWritesNoStampUntilItKnowsMostClocks() {
+        clock.needsDate(true);
+        clock.voters(List.of(N1, N2, N3));
+        lead(1, 100);
+        assertThat(clock.write(stamp -> true)).isFalse();
+        assertThat(clock.isDue()).as("commands still need a stamp").isTrue();
+        clock.heard(N2, new Clocks(LeaderTime.NONE, clocks.calendar()));
+        assertThat(clock.write(stamp -> stamp.calendar() > 0)).isTrue();
+    }
+
+    @Test
     void theTimeOfADefectiveNodeStopsNoReplica() {
         hear(0, 2, 1L << 53);
         lead(3, 10);

@@ -9,10 +9,21 @@ import java.util.Optional;
 public final class LeaderClock {
     private final FakeClocks clocks = new FakeClocks();
     private final ClusterClock clock = new ClusterClock(NodeId.of("n1"), clocks);
+    private final TimerOrder order = withoutTimers(clock);
+
+    /** Returns the order for a new node without leases. */
+    public static TimerOrder withoutTimers(ClusterClock clock) {
+        return new TimerOrder(clock, 0, () -> Long.MAX_VALUE);
+    }
 
     /** Returns the clock. */
     public ClusterClock clock() {
         return clock;
+    }
+
+    /** Returns the order of its timers and commands. */
+    public TimerOrder order() {
+        return order;
     }
 
     /** Lets the node lead in a round, for at most a second. */

@@ -22,7 +22,8 @@ class LeaderIntakeTest {
     private Admission admission = Admission.ACCEPTED;
     private final FakeClocks clocks = new FakeClocks();
     private final ClusterClock clock = new ClusterClock(N2, clocks);
-    private final LeaderIntake intake = new LeaderIntake(this::propose, new Origin(N2, 1), clock);
+    private final LeaderIntake intake =
+            new LeaderIntake(this::propose, new Origin(N2, 1), clock, LeaderClock.withoutTimers(clock));
 
     private Admission propose(EntryRange batch) {
         if (admission == Admission.ACCEPTED) {

@@ -41,7 +41,8 @@ class LossyForwardingTest {
                 log.addAll(Blocks.payloads(batch.block().orElseThrow()));
                 return Admission.ACCEPTED;
             };
-            LeaderIntake intake = new LeaderIntake(protocol, new Origin(N2, 1), new ClusterClock(N2, new FakeClocks()));
+            LeaderClock idle = new LeaderClock();
+            LeaderIntake intake = new LeaderIntake(protocol, new Origin(N2, 1), idle.clock(), idle.order());
             ReplicaLimits limits = new ReplicaLimits(true, 100_000, 100_000, 1_000, 10_000, 0, 0, 0);
             CommandPath lossy = CommandPath.of(N1, 1, limits, loop);
             lossy.forwarder().lead(new KnownLeader(Optional.of(N2), Ballot.of(1, 0, N2)));

@@ -50,6 +50,17 @@ class LeaseUseTest {
     }
 
     @Test
+    void onlyHeldLeasesCountAsTheShortest() {
+        hold(10);
+        long first = hold(1);
+        long second = hold(1);
+        state.context.cancel(first);
+        assertThat(state.leases().shortestMillis()).isEqualTo(1_000);
+        state.context.cancel(second);
+        assertThat(state.leases().shortestMillis()).isEqualTo(10_000);
+    }
+
+    @Test
     void shortLeasesAreInUseUntilTheLastOneIsReleased() {
         long first = hold(10);
         assertThat(areInUse()).isTrue();

@@ -30,6 +30,22 @@ class TimersTest {
         return timers.after(ClusterTime.BEGIN, millis, COMMAND);
     }
 
+    private static List<Long> due(Timers timers, ClusterTime now, int most) {
+        return timers.due(now, most).upTo(now.calendar());
+    }
+
+    @Test
+    void aBatchKnowsTheFirstDateThatItLeavesOut() {
+        long first = timers.at(100, new byte[1]);
+        timers.at(200, new byte[1]);
+        timers.at(300, new byte[1]);
+        Timers.Batch two = timers.due(at(0, 1_000), 2);
+        assertThat(two.upTo(199)).containsExactly(first);
+        assertThat(two.firstDateLeft(199)).isEqualTo(200);
+        assertThat(two.firstDateLeft(1_000)).isEqualTo(300);
+        assertThat(timers.due(at(0, 1_000), 3).firstDateLeft(300)).isEqualTo(Long.MAX_VALUE);
+    }
+
     @Test
     void aTimerFiresOnceAndNeverEarly() {
         long timer = after(100);
@@ -44,9 +60,9 @@ class TimersTest {
         long early = after(100);
         long date = timers.at(5_000, COMMAND);
         assertThat(timers.nextDue()).isEqualTo(at(100, 5_000));
-        assertThat(timers.due(at(300, 0), 10)).containsExactly(early, late);
-        assertThat(timers.due(at(300, 5_000), 10)).containsExactly(early, late, date);
-        assertThat(timers.due(at(300, 5_000), 1)).containsExactly(early, date);
+        assertThat(due(timers, at(300, 0), 10)).containsExactly(early, late);
+        assertThat(due(timers, at(300, 5_000), 10)).containsExactly(early, late, date);
+        assertThat(due(timers, at(300, 5_000), 1)).containsExactly(early, date);
         assertThat(timers.nextDue()).as("nothing has fired yet").isEqualTo(at(100, 5_000));
     }
 
@@ -78,7 +94,7 @@ class TimersTest {
                 .containsOnly(0L);
         timers.after(at(Long.MAX_VALUE / 2, 0), millis(Duration.ofSeconds(Long.MAX_VALUE)), COMMAND);
         timers.at(millis(Instant.MAX), COMMAND);
-        assertThat(timers.due(at(Long.MAX_VALUE / 2, Long.MAX_VALUE / 2), 10)).isEmpty();
+        assertThat(due(timers, at(Long.MAX_VALUE / 2, Long.MAX_VALUE / 2), 10)).isEmpty();
         assertThat(timers.nextDue().running()).isPositive();
     }
 
@@ -94,7 +110,7 @@ class TimersTest {
         Timers restored = new Timers();
         restored.at(1, COMMAND);
         restored.become(Timers.Kept.read(new ByteArrayInputStream(snapshot.toByteArray())));
-        assertThat(restored.due(at(1_000, 1_000), 10)).containsExactly(timer);
+        assertThat(due(restored, at(1_000, 1_000), 10)).containsExactly(timer);
         assertThat(restored.take(timer, at(1_000, 1_000))).contains(COMMAND);
         assertThat(restored.at(1, COMMAND)).isEqualTo(timer + 1);
     }
@@ -113,13 +129,13 @@ class TimersTest {
                 timers.cancel(old);
                 model.remove(old);
             }
-            for (long due : timers.due(time, 3)) {
+            for (long due : due(timers, time, 3)) {
                 assertThat(model.remove(due)).isLessThanOrEqualTo(now);
                 assertThat(timers.take(due, time)).isPresent();
             }
             assertThat(timers.count()).isEqualTo(model.size());
         }
-        assertThat(timers.due(at(99_999, 0), 99_999)).hasSize(model.size()).containsAll(model.keySet());
+        assertThat(due(timers, at(99_999, 0), 99_999)).hasSize(model.size()).containsAll(model.keySet());
     }
 
     @Test
