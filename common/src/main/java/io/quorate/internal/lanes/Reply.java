@@ -2,6 +2,7 @@ package io.quorate.internal.lanes;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * A future that a client gets. Completing a future runs the client's code, so the replica only stores the result here,
@@ -39,6 +40,26 @@ public final class Reply<T> extends CallbackFuture<T> implements Runnable {
         CompletionStage<T> fromClient = reply;
         fromClient.whenComplete((result, thrown) -> source.cancel(false));
         return reply;
+    }
+
+    /** Like {@code thenApply}, but passes a cancellation on to the source, and wraps no exception. */
+    public static <T, U> CompletableFuture<U> map(CompletableFuture<T> source, Function<T, U> function) {
+        CompletableFuture<U> mapped = source.newIncompleteFuture();
+        CompletionStage<T> fromReplica = source;
+        fromReplica.whenComplete((result, thrown) -> {
+            try {
+                if (thrown == null) {
+                    mapped.complete(function.apply(result));
+                } else {
+                    mapped.completeExceptionally(thrown);
+                }
+            } catch (Throwable e) {
+                mapped.completeExceptionally(e);
+            }
+        });
+        CompletionStage<U> fromClient = mapped;
+        fromClient.whenComplete((result, thrown) -> source.cancel(false));
+        return mapped;
     }
 
     /** Sets work that precedes the completion, also if the client has cancelled the future. Call this before sending. */

@@ -1,5 +1,6 @@
 package io.quorate.internal.config;
 
+import io.quorate.api.StateMachine;
 import io.quorate.internal.setup.AutopilotSettings;
 import io.quorate.internal.setup.ReplicaSettings;
 import io.quorate.spi.Transport;
@@ -8,6 +9,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -56,6 +59,35 @@ final class HeapCheck {
         void release() {
             remove(this);
         }
+    }
+
+    /**
+     * Refuses retentions that would eventually fill the heaps of all nodes at the same time. Other replicas of this process do not count,
+     * because tests start many, and emit little.
+     */
+    void checkRetentions(StateMachine<?> machine) {
+        long bytes = (long) Math.min(retained(machine, machine.version()), Long.MAX_VALUE / 4.0);
+        if (bytes > heapBytes / 4) {
+            throw new IllegalArgumentException("the state machine retains " + mebibytes(bytes)
+                    + " of events, which is more than a quarter of the heap's " + mebibytes(heapBytes)
+                    + ". Start the JVM with "
+                    + heapOption(2 * bytes)
+                    + ", or lower the retentions. If a cluster has already run them, keep their lines, and"
+                    + " add .version(NEXT).event(CLASS, FEWER_BYTES)");
+        }
+    }
+
+    /** Counts only the newest version, so that a release which lowers a retention can start. */
+    private static double retained(StateMachine<?> machine, int version) {
+        double bytes = 0;
+        for (SortedMap<Integer, Long> retentions : machine.events().values()) {
+            Map.Entry<Integer, Long> newest = new TreeMap<>(retentions).floorEntry(version);
+            bytes += newest == null ? 0 : newest.getValue();
+        }
+        for (StateMachine.Part part : machine.parts().values()) {
+            bytes += retained(part.machine(), part.versions().lastKey());
+        }
+        return bytes;
     }
 
     /** Returns a share that does not count until it is taken. */

@@ -149,6 +149,7 @@ public final class ReplicaBuilder {
 
     <S> Replica<S> start(Config config, StateMachine<S> machine, HeapCheck heap) {
         PartsFactory factory = factory(config);
+        heap.checkRetentions(machine);
         HeapCheck.Share share = heap.share();
         try {
             ReplicaObserver releasing = new ReleaseAtHalt(share, observer);
