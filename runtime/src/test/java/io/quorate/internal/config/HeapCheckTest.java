@@ -8,6 +8,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Quorums;
 import io.quorate.api.Replica;
 import io.quorate.api.StartException;
+import io.quorate.api.StateMachine;
 import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.data.InitialCluster;
 import io.quorate.internal.data.ReplicaLimits;
@@ -89,6 +90,24 @@ class HeapCheckTest extends ConfCase {
         plugins.set(0, FakePlugin.memory(storage));
         plugins.set(1, FakePlugin.none(transport));
         return builder().observer(observer).start(ConfigFactory.parseString(withLines(lines)), Sum.MACHINE, heap);
+    }
+
+    private record Note(String text) {}
+
+    @Test
+    void retentionsAboveAQuarterOfTheHeapAreRefusedUntilAVersionLowersThem() {
+        StateMachine<Sum> large = Sum.MACHINE.value(90, Note.class).event(Note.class, 65 * MIB);
+        StateMachine<Sum> lowered = large.version(9).event(Note.class, 64 * MIB);
+        StateMachine<Object> host = StateMachine.of(Object::new).with(1, lowered, 1);
+
+        assertThatThrownBy(() -> builder().start(ConfigFactory.parseString(withLines()), large, heap(256)))
+                .hasMessageContainingAll("retains 65 MiB", "heap's 256 MiB", "-Xmx293m", ".version(NEXT)");
+        assertThatThrownBy(() -> heap(256).checkRetentions(host)).hasMessageContaining("retains 65 MiB");
+        assertThatThrownBy(() -> heap(256)
+                        .checkRetentions(large.event(Note.class, Long.MAX_VALUE).with(91, large)))
+                .hasMessageContaining("more than a quarter");
+        heap(256).checkRetentions(lowered);
+        heap(256).checkRetentions(host.version(2).with(1, lowered, 9));
     }
 
     @Test

@@ -11,6 +11,7 @@ import ch.qos.logback.core.AppenderBase;
 import io.quorate.api.Client;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.Event;
 import io.quorate.api.StateMachine;
 import io.quorate.client.Clients;
 import io.quorate.coordination.Coordination;
@@ -83,6 +84,44 @@ class RightsTest {
             logger.detachAppender(log);
             logger.setLevel(before);
         }
+    }
+
+    static final class Audit {}
+
+    record Login(String user) {}
+
+    record Alarm(String text) {}
+
+    record Raise() implements Command<Audit, Void> {
+        @Override
+        public Void apply(Audit audit, Context context) {
+            context.emit(new Login("ann"));
+            context.emit(new Alarm("fire"));
+            return null;
+        }
+    }
+
+    @Test
+    void aConsumerNeedsTheRightToEachRequestedEventClass() {
+        StateMachine<Audit> audit = StateMachine.of(Audit::new)
+                .command(1, Raise.class)
+                .value(2, Login.class)
+                .value(3, Alarm.class)
+                .event(Login.class, 1_000)
+                .event(Alarm.class, 1_000);
+        use(Bank.MACHINE.with(100, audit), "audit.Raise, audit.Login", client -> {
+            client.part(audit).propose(new Raise()).join().orThrow();
+
+            assertThat(client.events(Login.class, 0).join())
+                    .extracting(Event::value)
+                    .containsExactly(new Login("ann"));
+            for (Class<?> type : List.of(Alarm.class, Object.class)) {
+                for (long position : new long[] {0, 17}) {
+                    assertThat(catchThrowable(client.events(type, position)::join))
+                            .hasMessageContaining("lacks the right to use Alarm; add audit.Alarm");
+                }
+            }
+        });
     }
 
     /** Lets a request be refused, and repeats it with each right that a group of the pattern finds in the refusal. */

@@ -46,6 +46,7 @@ class EveryReplicaMethodTest {
             @Override
             public Long apply(Sum sum, Context context) {
                 sum.value += amount;
+                context.emit(this);
                 return sum.value;
             }
         }
@@ -61,8 +62,11 @@ class EveryReplicaMethodTest {
     static final class Empty {}
 
     private static final StateMachine<Empty> INNER = StateMachine.of(Empty::new);
-    private static final StateMachine<Sum> SUM =
-            StateMachine.of(Sum::new).command(1, Sum.Add.class).with(2, INNER).query(3, Sum.Total.class);
+    private static final StateMachine<Sum> SUM = StateMachine.of(Sum::new)
+            .command(1, Sum.Add.class)
+            .with(2, INNER)
+            .query(3, Sum.Total.class)
+            .event(Sum.Add.class, 1_000);
     private static final StateMachine<Empty> OUTER = StateMachine.of(Empty::new).with(1, SUM);
     private static final Sum.Add ONE = new Sum.Add(1);
     private static final Sum.Total TOTAL = new Sum.Total();
@@ -86,6 +90,12 @@ class EveryReplicaMethodTest {
             entry("await(Function)", EveryReplicaMethodTest::awaits),
             entry("subscribe(long, Subscriber)", it -> subscribes(it, to -> it.replica.subscribe(0, to))),
             entry("subscribe(long, Set, Subscriber)", it -> subscribes(it, to -> it.replica.subscribe(0, ADDS, to))),
+            entry(
+                    "events(Class, long)",
+                    it -> assertThat(done(it.replica.events(Sum.Add.class, 0))
+                                    .get(0)
+                                    .value())
+                            .isEqualTo(ONE)),
             entry("isAlive()", it -> assertThat(it.replica.isAlive()).isTrue()),
             entry(
                     "query(Query)",

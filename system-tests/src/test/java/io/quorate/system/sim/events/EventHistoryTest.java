@@ -1,0 +1,171 @@
+package io.quorate.system.sim.events;
+
+import static io.quorate.system.sim.events.Book.end;
+import static io.quorate.system.sim.events.Book.lost;
+import static io.quorate.system.sim.events.Book.numbers;
+import static io.quorate.testkit.sim.SimInternals.world;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Client;
+import io.quorate.api.Event;
+import io.quorate.api.ReplicaStatus;
+import io.quorate.system.sim.Protocols;
+import io.quorate.system.sim.events.Book.Fail;
+import io.quorate.system.sim.events.Book.Place;
+import io.quorate.system.sim.events.Book.Trade;
+import io.quorate.testkit.sim.SimClient;
+import io.quorate.testkit.sim.SimCluster;
+import io.quorate.testkit.sim.SimDisasters;
+import io.quorate.testkit.sim.SimSetup;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A cluster that has lost history never reuses a position. */
+class EventHistoryTest {
+    enum Loss {
+        RESTORE,
+        RECOVERY,
+        WIPE,
+        PUT_BACK
+    }
+
+    @TempDir
+    private Path directory;
+
+    private SimCluster cluster;
+
+    @ParameterizedTest
+    @CsvSource({
+        "RESTORE, RAFT, false, false", "RESTORE, OMNIPAXOS, true, true", "RECOVERY, OMNIPAXOS, true, false",
+        "RECOVERY, RAFT, false, false", "WIPE, RAFT, true, false", "PUT_BACK, OMNIPAXOS, false, true"
+    })
+    void aLostPositionLeadsBackToTheLastCommonEvent(
+            Loss loss, Protocols protocol, boolean isRemote, boolean dateStandsStill) {
+        cluster = new SimCluster(SimSetup.of(protocol.factory(), 1), Optional.of(Book.MACHINE));
+        SimDisasters disasters = new SimDisasters(cluster);
+        if (loss == Loss.WIPE) {
+            disasters.declareLogsInMemory();
+        }
+        until(() -> cluster.names().stream().allMatch(this::serves));
+        Client<Book> remote = new SimClient<>(cluster, Book.MACHINE, cluster.names()).client();
+        if (dateStandsStill) {
+            setCalendars(3_600_000);
+        }
+        place("n1", 2);
+        setCalendars(0);
+        long common =
+                loss == Loss.WIPE ? 0 : end(done(remote.events(Trade.class, 0)).join());
+        Runnable disaster = prepare(disasters, loss);
+        place("n2", 3);
+        long position = end(done(member("n2").events(Trade.class, common)).join());
+
+        disaster.run();
+        until(() -> serves("n1"));
+        Client<Book> client = isRemote ? remote : member("n1");
+        if (loss != Loss.PUT_BACK) { // No epoch marks the return to older images, so only the first stamp shows the
+            // last common event.
+            assertThat(lost(done(client.events(Trade.class, position))).oldest())
+                    .isEqualTo(common);
+        }
+        place("n1", 10);
+
+        assertThat(lost(done(client.events(Trade.class, position))).oldest()).isEqualTo(common);
+        List<Event<Trade>> later = done(client.events(Trade.class, common)).join();
+        assertThat(numbers(later)).hasSize(10).startsWith(loss == Loss.WIPE ? 1L : 3L);
+        assertThat(later.get(0).position()).isGreaterThan(position);
+    }
+
+    /** Both leaders skip from the same position, and their order is unknown. */
+    @Test
+    void aLostLeaderAndItsSuccessorUseDifferentPositionsAtTheSameDate() {
+        cluster = new SimCluster(SimSetup.of(Protocols.RAFT.factory(), 1), Optional.of(Book.MACHINE));
+        until(() -> cluster.names().stream().allMatch(this::serves));
+        setCalendars(3_600_000);
+        place("n1", 2);
+        setCalendars(0);
+        long common = end(done(member("n1").events(Trade.class, 0)).join());
+        Runnable disaster = prepare(new SimDisasters(cluster), Loss.RECOVERY);
+        place("n2", 3);
+        long position = end(done(member("n2").events(Trade.class, common)).join());
+
+        disaster.run();
+        until(() -> serves("n1"));
+        place("n1", 10);
+
+        assertThat(lost(done(member("n1").events(Trade.class, position))).oldest())
+                .isLessThanOrEqualTo(common);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RAFT, false", "OMNIPAXOS, true"})
+    void aCommandThatStopsTheReplicasEmitsNothing(Protocols protocol, boolean isRemote) {
+        cluster = new SimCluster(SimSetup.of(protocol.factory(), 1), Optional.of(Book.MACHINE));
+        until(() -> cluster.names().stream().allMatch(this::serves));
+        Client<Book> client =
+                isRemote ? new SimClient<>(cluster, Book.MACHINE, cluster.names()).client() : member("n1");
+        world(cluster).expectDegraded();
+        CompletableFuture<?> waiting = client.events(Trade.class, 0);
+        cluster.runFor(500);
+
+        done(member("n1").propose(new Fail(false)));
+        CompletableFuture<?> later = client.events(Trade.class, 0);
+        cluster.runFor(2_000);
+
+        assertThat(serves("n1")).isFalse();
+        assertThat(List.of(waiting, later))
+                .allMatch(events -> isRemote ? !events.isDone() : events.isCompletedExceptionally());
+    }
+
+    /** Returns the loss of everything that follows. */
+    private Runnable prepare(SimDisasters disasters, Loss loss) {
+        Path backup = directory.resolve("backup");
+        return switch (loss) {
+            case RESTORE -> {
+                disasters.backUp("n1", backup);
+                yield () -> disasters.restore(backup, "copy");
+            }
+            case RECOVERY -> {
+                cluster.crash("n1");
+                until(() ->
+                        cluster.leader().filter(leader -> !leader.equals("n1")).isPresent());
+                yield () -> disasters.recover("n1");
+            }
+            case WIPE -> () -> disasters.wipe("sim");
+            case PUT_BACK -> disasters.images();
+        };
+    }
+
+    private void setCalendars(long millisAhead) {
+        cluster.names().forEach(node -> cluster.time().setCalendar(node, millisAhead));
+        cluster.runFor(3_000);
+    }
+
+    private void place(String node, int trades) {
+        done(member(node).propose(new Place(trades))).join().orThrow();
+        cluster.runFor(100);
+    }
+
+    private Client<Book> member(String node) {
+        return cluster.replica(node).orElseThrow().part(Book.MACHINE);
+    }
+
+    private boolean serves(String node) {
+        return cluster.replicaStatus(node).filter(ReplicaStatus::canServe).isPresent();
+    }
+
+    private void until(BooleanSupplier condition) {
+        assertThat(cluster.runUntil(condition, 30_000)).as(cluster::statuses).isTrue();
+    }
+
+    private <T> CompletableFuture<T> done(CompletableFuture<T> future) {
+        until(future::isDone);
+        return future;
+    }
+}
