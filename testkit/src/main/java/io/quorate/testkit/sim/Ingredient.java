@@ -14,6 +14,8 @@ enum Ingredient {
     FAILING_MIGRATION(Kind.FEATURE),
     FAILING_COMMANDS(Kind.FEATURE),
     TIMERS(Kind.FEATURE),
+    /** Commands emit events, which consumers read at members and through remote clients. */
+    EVENTS(Kind.FEATURE),
     /** Another state machine shares the log, and has users of its own. */
     PART(Kind.FEATURE),
     AUTOPILOT(Kind.FEATURE),

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -88,11 +89,12 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     record Note(String text) {}
 
-    /** A command that changes the state, sets a timer, and then throws in every release. */
+    /** A command that changes the state, emits events, sets a timer, and then throws in every release. */
     record Faulty() implements Command<Ledger, View> {
         @Override
         public View apply(Ledger ledger, Context context) {
             ledger.view = ledger.view.then("half a command");
+            ledger.emit(context);
             context.after(Duration.ZERO, new Alarm(context.index()));
             throw new ArithmeticException("the simulator lets this command throw");
         }
@@ -225,7 +227,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     }
 
     private StateMachine<Ledger> describe(StateMachine<Ledger> empty) {
-        StateMachine<Ledger> first = migrating(empty, 1)
+        StateMachine<Ledger> first = beginVersion(empty, 1)
                 .command(1, Line.class, release.commands())
                 .value(2, View.class)
                 .command(3, Alarm.class);
@@ -238,23 +240,28 @@ public final class Ledger implements SnapshotFormat<Ledger> {
             all = all.failingAlone().command(9, Faulty.class);
         }
         if (release.version() >= 2) {
-            all = migrating(all.version(2), 2).command(4, Newer.class).with(6, ADDED);
+            all = beginVersion(all, 2).command(4, Newer.class).with(6, ADDED);
         }
         return release.version() >= 3
-                ? migrating(all.version(3), 3).value(10, Note.class).command(11, Newest.class)
+                ? beginVersion(all, 3).value(10, Note.class).command(11, Newest.class)
                 : all;
     }
 
-    private StateMachine<Ledger> migrating(StateMachine<Ledger> machine, int version) {
-        return has(Ingredient.MIGRATIONS) ? machine.migration((ledger, context) -> ledger.migrate(version)) : machine;
+    private StateMachine<Ledger> beginVersion(StateMachine<Ledger> earlier, int version) {
+        StateMachine<Ledger> next = version == 1 ? earlier : earlier.version(version);
+        next = has(Ingredient.EVENTS) && version <= 2 ? LedgerEvent.declare(next) : next;
+        return has(Ingredient.MIGRATIONS)
+                ? next.migration((ledger, context) -> ledger.migrate(version, context))
+                : next;
     }
 
-    private void migrate(int version) {
+    private void migrate(int version, Context context) {
         int before = schema;
         judge(() -> Invariant.check(before == version - 1, () -> node + " migrates " + before + " to " + version));
         schema = version;
         if (version == 3 && has(Ingredient.FAILING_MIGRATION)) {
             world.hasFailedMigration = true;
+            emit(context);
             throw new ArithmeticException("the simulator lets this migration throw");
         }
     }
@@ -304,7 +311,18 @@ public final class Ledger implements SnapshotFormat<Ledger> {
             oracle.read(reading.index() - 1, before);
             times.applied(node, command, reading);
         });
+        emit(context);
+        if (has(Ingredient.EVENTS)) {
+            Instant date = context.date();
+            report(context, () -> world.events.emitted(reading.index(), date, LedgerEvent.of(after, version)));
+        }
         return after;
+    }
+
+    private void emit(Context context) {
+        if (has(Ingredient.EVENTS)) {
+            LedgerEvent.of(view, release.version()).forEach(context::emit);
+        }
     }
 
     private void setAlarm(Context context) {

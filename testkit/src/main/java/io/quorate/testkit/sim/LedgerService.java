@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The three releases of the {@link Ledger} in a {@link Life}, with local users, and remote users of each release. */
 final class LedgerService implements LifeService {
@@ -36,6 +37,7 @@ final class LedgerService implements LifeService {
     private final Optional<PartUsers> partUsers;
     private final List<RemoteUser> users = new ArrayList<>();
     private final Map<RemoteUser, RemoteFollower> followers = new LinkedHashMap<>();
+    private final List<EventConsumer> consumers = new ArrayList<>();
     private Optional<RemoteJob> job = Optional.empty();
     private Optional<SimSessions> sessions = Optional.empty();
     private boolean isCalm;
@@ -50,6 +52,12 @@ final class LedgerService implements LifeService {
         this.proxies = new LifeProxies(life);
         this.partUsers = part.filter(any -> has(Ingredient.PART)).map(one -> new PartUsers(life, one.get()));
         cluster.world.atStart = new LocalReads(cluster.world)::started;
+        // After lost history, the manual promises new fencing numbers and event positions only with correct clocks.
+        if ((has(Ingredient.PART) || has(Ingredient.EVENTS))
+                && Stream.of(Ingredient.RESTORE, Ingredient.RECOVERY, Ingredient.OLD_MAJORITY)
+                        .anyMatch(this::has)) {
+            IntStream.rangeClosed(1, 6).forEach(number -> cluster.world.clocks.set(NodeId.of("n" + number), 0));
+        }
     }
 
     private boolean has(Ingredient feature) {
@@ -81,6 +89,10 @@ final class LedgerService implements LifeService {
                     .forEach(any -> connect(SimRelease.of((int) random.between(1, SimRelease.VERSIONS))));
             users.forEach(this::awaitDecision);
         }
+        if (has(Ingredient.EVENTS) && consumers.isEmpty()) {
+            Stream.of(LedgerEvent.class, LedgerEvent.Entered.class, LedgerEvent.Bulky.class)
+                    .forEach(type -> consumers.add(new EventConsumer(life, history, type, this::anyHost)));
+        }
         if (has(Ingredient.FAILING_COMMANDS) && has(Ingredient.LARGE_STATE) && mayDisturb()) {
             proposeFaulty(random.any(life.members()).replica().orElseThrow());
         }
@@ -103,6 +115,26 @@ final class LedgerService implements LifeService {
             followers.put(user, new RemoteFollower(cluster.world, history, user));
             followers.get(user).begin();
         }
+    }
+
+    private Optional<EventConsumer.Host> anyHost() {
+        if (!users.isEmpty() && random.chance(0.6)) {
+            RemoteUser user = random.any(users);
+            return Optional.of(
+                    new EventConsumer.Host(user.process.name, user.client, user.release, () -> users.contains(user)));
+        }
+        return Optional.of(life.members())
+                .filter(all -> !all.isEmpty())
+                .map(random::any)
+                .map(member -> {
+                    Optional<SimNode.Life> process = member.life();
+                    return new EventConsumer.Host(
+                            member.place.text(),
+                            member.replica().orElseThrow(),
+                            member.release(),
+                            () -> member.life().equals(process)
+                                    && life.members().contains(member));
+                });
     }
 
     @Override
@@ -134,6 +166,7 @@ final class LedgerService implements LifeService {
             user.map(one -> one.client).or(() -> cluster.replica(node)).ifPresent(this::proposeFaulty);
         }
         partUsers.ifPresent(PartUsers::work);
+        consumers.forEach(EventConsumer::work);
     }
 
     /** A command that throws makes the leader load its state, so the users of a large state send none. */
@@ -323,6 +356,10 @@ final class LedgerService implements LifeService {
                         && life.members().stream().allMatch(SimNode::isFollowed),
                 RECOVERY_MILLIS);
         life.must(() -> "all timers fire: " + cluster.world.times, () -> cluster.world.times.isQuiet(false));
+        life.must(
+                () -> "all events for " + consumers,
+                () -> consumers.stream().allMatch(EventConsumer::hasAll),
+                RECOVERY_MILLIS);
         sessions.ifPresent(this::check);
         cluster.world.checked(history::checkOrders);
         closeClients();
@@ -363,6 +400,7 @@ final class LedgerService implements LifeService {
 
     private void closeClients() {
         followers.values().forEach(RemoteFollower::stop);
+        consumers.forEach(EventConsumer::stop);
         users.forEach(user -> user.client.close());
         life.must(
                 () -> "the nodes release all memory of their clients",

@@ -4,6 +4,7 @@ import static io.quorate.testkit.sim.Ingredient.ABSENCES;
 import static io.quorate.testkit.sim.Ingredient.AUTOPILOT;
 import static io.quorate.testkit.sim.Ingredient.CHURN;
 import static io.quorate.testkit.sim.Ingredient.DEAD_VOTER;
+import static io.quorate.testkit.sim.Ingredient.EVENTS;
 import static io.quorate.testkit.sim.Ingredient.FAULTS;
 import static io.quorate.testkit.sim.Ingredient.INTERRUPTION;
 import static io.quorate.testkit.sim.Ingredient.LARGE_STATE;
@@ -76,6 +77,7 @@ record LifePlan(List<Item> items) {
                         Set.of(REMOTE_CLIENTS, SESSIONS, WATCHES, SUBSCRIBERS, FAULTS),
                         STORED_STATE,
                         TIMERS,
+                        EVENTS,
                         TIGHT_LIMITS,
                         SLOW_QUERIES,
                         UPGRADE,

@@ -1,15 +1,12 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.Client;
-import io.quorate.api.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Runs the users of a {@link LifeSearch.Part} in virtual time: one in each remote client, and one in each process of a member. */
 final class PartUsers {
@@ -34,11 +31,6 @@ final class PartUsers {
         this.life = life;
         this.world = life.cluster.world;
         this.part = part;
-        // After lost history, the manual promises rising fencing numbers only with right clocks.
-        if (Stream.of(Ingredient.RESTORE, Ingredient.RECOVERY, Ingredient.OLD_MAJORITY)
-                .anyMatch(life.plan::has)) {
-            IntStream.rangeClosed(1, 6).forEach(number -> world.clocks.set(NodeId.of("n" + number), 0));
-        }
         UserProcess.repeat(life.cluster, () -> {
             if (!isStopped && life.cluster.nowMillis() >= graceEnds) {
                 world.checked(part::check);

@@ -46,6 +46,15 @@ class LifeSearchTest {
         }
     }
 
+    /** Leaves the states equal, but emits something that differs between the replicas. */
+    record Announce(long call) implements Command<Stock, Long> {
+        @Override
+        public Long apply(Stock stock, Context context) {
+            context.emit(new Announce(CALLS.incrementAndGet()));
+            return stock.count;
+        }
+    }
+
     record Broken() implements Command<Stock, Long> {
         @Override
         public Long apply(Stock stock, Context context) {
@@ -67,6 +76,15 @@ class LifeSearchTest {
     @Test
     void aCommandThatIsNotDeterministicIsFound() {
         LifeSearch search = search().running(List.of(FIRST.command(2, Stamp.class)), (release, random) -> new Stamp());
+
+        assertThat(catchThrowableOfType(SimFailure.class, () -> search.repeat(1, Set.of())))
+                .hasMessageContaining("differ");
+    }
+
+    @Test
+    void anEventThatIsNotDeterministicIsFound() {
+        StateMachine<Stock> machine = FIRST.command(2, Announce.class).event(Announce.class, 1_000);
+        LifeSearch search = search().running(List.of(machine), (release, random) -> new Announce(0));
 
         assertThat(catchThrowableOfType(SimFailure.class, () -> search.repeat(1, Set.of())))
                 .hasMessageContaining("differ");

@@ -31,6 +31,7 @@ class StoredLifeTest {
     record Add(int amount) implements Command<Sql, Long> {
         @Override
         public Long apply(Sql db, Context context) {
+            context.emit(this);
             return db.update("update stock set count = count + ?", amount);
         }
     }
@@ -61,6 +62,7 @@ class StoredLifeTest {
                 db.update("insert into stock values(0)");
             })
             .command(1, Add.class)
+            .event(Add.class, 1_000)
             .command(2, Stamp.class);
 
     private Path noted(Path directory) {
