@@ -343,7 +343,12 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     @Override
     public void save(Ledger state, OutputStream out) throws IOException {
         save(state.view, state.schema, state.extended, out);
-        saveBulk(out);
+        // A part with mutable values rightly makes the whole snapshot block commands. No service could afford a slow one.
+        if (has(Ingredient.PART)) {
+            world.size.saveQuickly(out);
+        } else {
+            saveBulk(out);
+        }
     }
 
     /** Writes what {@link #read} reads. */

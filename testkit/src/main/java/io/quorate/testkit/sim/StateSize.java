@@ -93,6 +93,12 @@ final class StateSize {
         out.write(BULK, 0, bulkBytes);
     }
 
+    /** Writes the same bytes in the time that a small state needs. */
+    void saveQuickly(OutputStream out) throws IOException {
+        SlowTask.spend(Math.min(saveMillis, LONGEST_SMALL_MILLIS) * 1_000);
+        out.write(BULK, 0, bulkBytes);
+    }
+
     /** Reads the end of a snapshot. */
     void load(InputStream in) throws IOException {
         SlowTask.spend(loadMillis * 1_000);
