@@ -71,7 +71,7 @@ final class EventOracle {
         /** The position that the consumer has stored. */
         long position;
 
-        /** The bounds of the event at that position. They differ only after the consumer has fallen out of the retention. */
+        /** The bounds of the event at that position. They differ only after an exception beyond the retention. */
         private Emitted earliest = beginning;
 
         private Emitted latest = beginning;
@@ -95,12 +95,7 @@ final class EventOracle {
                     () -> this + " cannot continue from " + loss.oldest() + ": " + loss.getMessage());
             if (loss.oldest() < position) {
                 Invariant.check(latest.isLost, () -> this + " is wrongly told of lost history: " + loss.getMessage());
-                Emitted common = latest;
-                while (common.isLost) {
-                    common = common.previous;
-                }
-                place(common, loss.oldest());
-                moveTo(common, loss.oldest());
+                goBack(loss.oldest(), isWanted);
             } else {
                 latest = newestBeyondRetention(isWanted);
                 Invariant.check(
@@ -108,6 +103,21 @@ final class EventOracle {
                         () -> this + " is wrongly told that it is beyond the retention: " + loss.getMessage());
                 position = loss.oldest();
             }
+        }
+
+        /** Returns to the last wanted event that both branches have. The feed may not know it any more beyond the retention. */
+        private void goBack(long oldest, Predicate<LedgerEvent> isWanted) {
+            Emitted common = latest;
+            while (common != beginning && (common.isLost || !isWanted.test(common.content.value))) {
+                common = common.previous;
+            }
+            if (common.depth > newestBeyondRetention(isWanted).depth) {
+                place(common, oldest);
+            }
+            Emitted there = byPosition.getOrDefault(oldest, beginning);
+            Invariant.check(!there.isLost, () -> this + " is sent back only to " + there);
+            moveTo(common, oldest);
+            earliest = there;
         }
 
         boolean hasAll(Predicate<LedgerEvent> isWanted) {
