@@ -343,7 +343,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     @Override
     public void save(Ledger state, OutputStream out) throws IOException {
         save(state.view, state.schema, state.extended, out);
-        // A part with mutable values rightly makes the whole snapshot block commands. No service could afford a slow one.
+        // A part with mutable values makes the whole snapshot block commands, so it must not be slow.
         if (has(Ingredient.PART)) {
             world.size.saveQuickly(out);
         } else {

@@ -93,9 +93,8 @@ final class StateSize {
         out.write(BULK, 0, bulkBytes);
     }
 
-    /** Writes the same bytes in the time that a small state needs. */
+    /** Writes the same bytes without taking time. */
     void saveQuickly(OutputStream out) throws IOException {
-        SlowTask.spend(Math.min(saveMillis, LONGEST_SMALL_MILLIS) * 1_000);
         out.write(BULK, 0, bulkBytes);
     }
 
