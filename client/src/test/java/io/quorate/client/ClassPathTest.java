@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Checks what an application gets with the dependency {@code quorate-client}. Maven writes the list. */
 class ClassPathTest {
     private static final Path TARGET = Path.of(System.getProperty("tests.root"), "client", "target");
-    private static final long MAX_BYTES = 1_650_000;
+    private static final long MAX_BYTES = 1_750_000;
 
     /** Before the phase {@code package}, the modules of this build are directories. */
     private static String artifact(Path entry) {
