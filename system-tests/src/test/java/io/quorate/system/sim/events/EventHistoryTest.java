@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Client;
 import io.quorate.api.Event;
+import io.quorate.api.EventsLostException;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.system.sim.Protocols;
 import io.quorate.system.sim.events.Book.Fail;
@@ -101,6 +102,32 @@ class EventHistoryTest {
 
         assertThat(lost(done(member("n1").events(Trade.class, position))).oldest())
                 .isLessThanOrEqualTo(common);
+    }
+
+    /** The recovery keeps the undecided commands of a leader that was cut off. No consumer has seen their events. */
+    @Test
+    void aConsumerReturnsToItsOwnLastEventBecauseARecoveryCanAddEarlierOnes() {
+        cluster = new SimCluster(SimSetup.of(Protocols.RAFT.factory(), 1), Optional.of(Book.MACHINE));
+        until(() -> cluster.names().stream().allMatch(this::serves));
+        String survivor = cluster.leader().orElseThrow();
+        String other = survivor.equals("n1") ? "n2" : "n1";
+        place(survivor, 2);
+        long common = end(done(member(other).events(Trade.class, 0)).join());
+        cluster.isolate(survivor);
+        done(member(survivor).propose(new Place(1)));
+        until(() -> serves(other));
+        place(other, 5);
+        long position = end(done(member(other).events(Trade.class, common)).join());
+
+        new SimDisasters(cluster).recover(survivor);
+        until(() -> serves(survivor));
+
+        EventsLostException loss = lost(done(member(survivor).events(Trade.class, position)));
+        List<Event<Trade>> unseen =
+                done(member(survivor).events(Trade.class, common)).join();
+        assertThat(numbers(unseen)).containsExactly(3L);
+        assertThat(loss.oldest()).isEqualTo(end(unseen));
+        assertThat(loss).hasMessageContaining("continue from the last one that remains");
     }
 
     @ParameterizedTest
