@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,6 +102,20 @@ class EventFeedTest {
         assertThat(lost(client.events(Quote.class, 0)).newest()).isGreaterThan(end(all));
         assertThat(numbers(read(client, 0, 2))).containsExactly(1L, 2L);
         assertThat(lost(client.events(Trade.class, Long.MAX_VALUE)).newest()).isEqualTo(end(all));
+    }
+
+    @Test
+    void aNodeAnswersManyRemoteConsumersInTurns() {
+        Client<Book> client = start(Book.MACHINE, true);
+        client.propose(new Place(1)).join().orThrow();
+        List<CompletableFuture<List<Event<Trade>>>> consumers =
+                Stream.generate(() -> client.events(Trade.class, 0)).limit(60).toList();
+
+        consumers.get(0).join();
+
+        assertThat(consumers).filteredOn(CompletableFuture::isDone).hasSizeLessThan(30);
+        assertThat(consumers)
+                .allSatisfy(events -> assertThat(numbers(events.join())).containsExactly(1L));
     }
 
     @Test
