@@ -42,6 +42,10 @@ abstract class HostedService<S> implements Host.Service {
                 .with(101, RemoteLedger.PART, 3);
     }
 
+    public final StateMachine<S> machine() {
+        return machine;
+    }
+
     /** Returns the commands that store the content with a label. The last one sets a timer, which stores "LABEL timer". */
     abstract List<Command<S, ?>> commands(String label);
 
