@@ -13,6 +13,7 @@ import io.quorate.api.Event;
 import io.quorate.api.EventsLostException;
 import io.quorate.api.Outcome;
 import io.quorate.api.StateMachine;
+import io.quorate.system.sim.Protocols;
 import io.quorate.system.sim.events.Book.Fail;
 import io.quorate.system.sim.events.Book.Market;
 import io.quorate.system.sim.events.Book.Place;
@@ -21,9 +22,13 @@ import io.quorate.system.sim.events.Book.Quote;
 import io.quorate.system.sim.events.Book.Schedule;
 import io.quorate.system.sim.events.Book.Trade;
 import io.quorate.testkit.TestCluster;
+import io.quorate.testkit.sim.SimClient;
+import io.quorate.testkit.sim.SimCluster;
+import io.quorate.testkit.sim.SimSetup;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -106,16 +111,19 @@ class EventFeedTest {
 
     @Test
     void aNodeAnswersManyRemoteConsumersInTurns() {
-        Client<Book> client = start(Book.MACHINE, true);
-        client.propose(new Place(1)).join().orThrow();
+        SimCluster sim = new SimCluster(SimSetup.of(Protocols.RAFT.factory(), 1), Optional.of(Book.MACHINE));
+        Client<Book> client = new SimClient<>(sim, Book.MACHINE, sim.names()).client();
+        assertThat(sim.runUntil(client.propose(new Place(1))::isDone, 30_000)).isTrue();
         List<CompletableFuture<List<Event<Trade>>>> consumers =
                 Stream.generate(() -> client.events(Trade.class, 0)).limit(60).toList();
 
-        consumers.get(0).join();
+        assertThat(sim.runUntil(consumers.get(0)::isDone, 1_000)).isTrue();
+        sim.runFor(20);
+        assertThat(consumers.stream().filter(CompletableFuture::isDone).count()).isLessThan(30);
 
-        assertThat(consumers).filteredOn(CompletableFuture::isDone).hasSizeLessThan(30);
+        sim.runFor(500);
         assertThat(consumers)
-                .allSatisfy(events -> assertThat(numbers(events.join())).containsExactly(1L));
+                .allMatch(events -> numbers(events.getNow(List.of())).equals(List.of(1L)));
     }
 
     @Test
