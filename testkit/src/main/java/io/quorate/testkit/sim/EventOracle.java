@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Judges what consumers get from the feed. The commands of the {@link Ledger} report their events, so the truth does not come
@@ -21,6 +22,8 @@ final class EventOracle {
         final Emitted previous;
         final int depth;
         boolean isLost;
+        /** True if only a recovery has decided its command. */
+        boolean wasUndecided;
 
         Emitted(Content content, Emitted previous) {
             this.content = content;
@@ -41,18 +44,22 @@ final class EventOracle {
     private final Map<Long, Emitted> byPosition = new HashMap<>(Map.of(0L, beginning));
     private final Map<Emitted, Long> positions = new HashMap<>(Map.of(beginning, 0L));
     private Emitted newest = beginning;
+    private long recoveredUpTo = -1;
 
     /** Notes the events of a command that has succeeded. Only the first replica that applies it adds them. */
     void emitted(long index, Instant date, List<LedgerEvent> events) {
         if (index > newest.content.index) {
             for (LedgerEvent event : events) {
                 newest = new Emitted(new Content(index, date, event), newest);
+                newest.wasUndecided = index <= recoveredUpTo;
                 all.put(newest.content, newest);
             }
         }
     }
 
-    void forgetAfter(long index) {
+    /** Loses the events after an index. The recovered log may have other commands there, up to {@code last}. */
+    void recovered(long index, long last) {
+        recoveredUpTo = last;
         for (; newest.content.index > index; newest = newest.previous) {
             newest.isLost = true;
         }
@@ -88,7 +95,7 @@ final class EventOracle {
             moveTo(next, event.position());
         }
 
-        /** Judges an exception from the present history, and continues at its oldest position. */
+        /** Judges an exception from the present history, and continues as it advises. */
         void told(EventsLostException loss, Predicate<LedgerEvent> isWanted) {
             Invariant.check(
                     loss.oldest() != position && loss.oldest() <= loss.newest(),
@@ -110,6 +117,10 @@ final class EventOracle {
             Emitted common = latest;
             while (common != beginning && (common.isLost || !isWanted.test(common.content.value))) {
                 common = common.previous;
+            }
+            if (positions.containsKey(common) && hasUndecidedAfter(common, isWanted)) {
+                moveTo(common, positions.get(common)); // Continuing from the oldest position would skip those events.
+                return;
             }
             if (common.depth > newestBeyondRetention(isWanted).depth) {
                 place(common, oldest);
@@ -143,6 +154,11 @@ final class EventOracle {
         public String toString() {
             return "a consumer after " + earliest + " (position " + position + ")";
         }
+    }
+
+    private boolean hasUndecidedAfter(Emitted event, Predicate<LedgerEvent> isWanted) {
+        return Stream.iterate(newest, one -> one.depth > event.depth, one -> one.previous)
+                .anyMatch(one -> one.wasUndecided && isWanted.test(one.content.value));
     }
 
     private Emitted newestBeyondRetention(Predicate<LedgerEvent> isWanted) {
