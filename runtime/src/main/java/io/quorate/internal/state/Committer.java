@@ -99,6 +99,7 @@ public final class Committer {
                     store.clear();
                 }
             });
+            positions.emptied();
             state.empty();
         }
         return OptionalLong.of(committed);

@@ -117,6 +117,11 @@ final class PositionWriter {
         adopt(Form.array(0));
     }
 
+    /** Notes that a rollback has left the store empty. A commit that lacked heap may have filled slots before. */
+    void emptied() {
+        slots.forget();
+    }
+
     /** Prepares the present position in the form that costs least. */
     Prepared prepare(long cluster, Mark mark) throws IOException {
         if (form.range.isEmpty()) {
