@@ -51,6 +51,26 @@ class VersionSwitchTest {
     }
 
     @Test
+    void commandsAwaitEventsOnlyWhileTheirVersionMayCome() {
+        ticks(1);
+        assertThat(versions.awaitsEvents()).as("during an upgrade").isFalse();
+        versions.awaitEventsOf(2);
+        assertThat(versions.awaitsEvents()).isTrue();
+        reports("n3", 1);
+        assertThat(versions.awaitsEvents()).as("beside an older member").isFalse();
+    }
+
+    @Test
+    void commandsAwaitEventsOnlyBrieflyBesideASilentMember() {
+        versions.awaitEventsOf(2);
+        for (int i = 0; i < LONG; i++) {
+            versions.awaitsEvents();
+            ticks(1);
+        }
+        assertThat(versions.awaitsEvents()).isFalse();
+    }
+
+    @Test
     void theLeaderSwitchesToTheNewestVersionOfAllMembers() {
         ticks(1);
         reports("n2", 3);

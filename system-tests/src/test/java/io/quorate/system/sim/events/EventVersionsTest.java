@@ -171,6 +171,19 @@ class EventVersionsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aNewClusterEmitsFromItsFirstCommandOn(int nodes) {
+        for (int origin = 1; origin <= nodes; origin++) {
+            TestCluster<Shop> cluster = TestCluster.of(nodes, Two.MACHINE);
+            cluster.replica("n" + origin).propose(new Two.Fill(0)).join().orThrow();
+            cluster.advance(Duration.ofSeconds(3));
+            cluster.replica("n1").propose(new Two.Fill(0)).join().orThrow();
+
+            assertThat(cluster.replica("n1").events(Sell.class, 0).join()).hasSize(2);
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anotherRetentionNeedsANewVersionAndAppliesAtItsSwitch(boolean isOfPart) {
         StateMachine<Book> edited = Book.MACHINE.event(Trade.class, 100);
