@@ -30,6 +30,14 @@ class NodeChoiceTest {
         assertThat(choice.isRoundOver()).isTrue();
     }
 
+    @Test
+    void theOutdatedListOfARemovedNodeHidesNoMember() {
+        choice.members(List.of("a:1", "c:1"));
+        choice.addMembers(List.of("a:1", "b:1"));
+
+        assertThat(next(3)).containsExactlyInAnyOrder("a:1", "b:1", "c:1");
+    }
+
     /** Returns a choice that has reconnected through its balancer, and has learned there that all members have moved. */
     private static NodeChoice afterAMoveBehindABalancer() {
         NodeChoice balanced = new NodeChoice(List.of("balancer:1"), new Randomness(1));
