@@ -99,7 +99,6 @@ public final class Committer {
                     store.clear();
                 }
             });
-            positions.emptied();
             state.empty();
         }
         return OptionalLong.of(committed);

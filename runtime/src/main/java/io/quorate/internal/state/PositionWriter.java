@@ -113,13 +113,7 @@ final class PositionWriter {
             pieces.get().pieces().removeBefore(Long.MAX_VALUE);
         }
         store.commit(StorePosition.incomplete(cluster));
-        slots.forget();
         adopt(Form.array(0));
-    }
-
-    /** Notes that a rollback has left the store empty. A commit that lacked heap may have filled slots before. */
-    void emptied() {
-        slots.forget();
     }
 
     /** Prepares the present position in the form that costs least. */
@@ -140,6 +134,9 @@ final class PositionWriter {
 
     /** Prepares the present position without changes: as one array if it fits into a piece, and otherwise in pieces. */
     Prepared prepareWhole(long cluster, Mark mark) throws IOException {
+        if (form.range.isEmpty()) {
+            slots.forget(); // The last commit has no slots, and a rollback may have removed those of a later attempt.
+        }
         SnapshotPreface preface = state.preface(mark);
         long mostKept = needsSlots() ? 0 : pieceBytes;
         PositionPieces.Output out = new PositionPieces.Output(pieces, form.end(), pieceBytes, mostKept);

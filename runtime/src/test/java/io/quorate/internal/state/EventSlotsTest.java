@@ -131,6 +131,21 @@ class EventSlotsTest {
         assertThat(storedBytes()).isLessThan(RETAINED / 10);
     }
 
+    /** The heap can also run out after the slots are filled. A rollback then removes them, and the commands run again. */
+    @Test
+    void theFirstCommitWritesAllEventsAfterAnAttemptWasRolledBack() throws IOException {
+        StoredNode node = start().apply(new Emit(0)).apply(new Emit(5_000));
+        PositionWriter writer = new PositionWriter(node.applier.state(), node.application, store, PIECE);
+        Mark mark = new Mark(2, StoredNode.ROUND);
+        writer.prepare(1, mark);
+
+        store.reopened();
+        node.applier.state().empty();
+        node.apply(new Emit(0)).apply(new Emit(5_000));
+        writer.prepare(1, mark).commit();
+        assertThat(start().state()).isEqualTo(node.state());
+    }
+
     @Test
     void aDamagedSlotIsFoundBeforeTheStart() throws IOException {
         withFullRetention();
