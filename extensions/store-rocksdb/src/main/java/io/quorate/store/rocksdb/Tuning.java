@@ -41,7 +41,12 @@ final class Tuning implements AutoCloseable {
 
     final ColumnFamilyOptions content =
             family().setWriteBufferSize(16 * MIB).setMaxWriteBufferNumber(3).setMaxBytesForLevelBase(64 * MIB);
-    final ColumnFamilyOptions position = family().setWriteBufferSize(8 * MIB).setMaxWriteBufferNumber(2);
+    /** Each flush spans all keys. With a large first level, its compaction would rewrite most retained events, and delay commits. */
+    final ColumnFamilyOptions position = family().setWriteBufferSize(8 * MIB)
+            .setMaxWriteBufferNumber(2)
+            .setMaxBytesForLevelBase(32 * MIB)
+            .setTargetFileSizeBase(8 * MIB);
+
     final ReadOptions reads = new ReadOptions();
     final WriteOptions synced = new WriteOptions().setSync(true);
 
