@@ -13,8 +13,9 @@ import java.util.Optional;
  * @param time the time of the log
  * @param nextTimer the moments at which the next timers are due
  * @param version the version of the application that is in force
+ * @param hasCommands true if the cluster has ever applied a command
  * @param failures the entries that were skipped so far
  * @param exceptions the indexes at which the applied command differs from the log; see {@link AppliedCommands}
  */
 public record AppliedChunk(
-        LogTime time, ClusterTime nextTimer, int version, Failures failures, Map<Long, Optional<byte[]>> exceptions) {}
+        LogTime time, ClusterTime nextTimer, int version, boolean hasCommands, Failures failures, Map<Long, Optional<byte[]>> exceptions) {}

@@ -31,6 +31,7 @@ final class Origins {
     private final List<DepartedOrigin> departed = new ArrayList<>();
 
     private Optional<Configuration> inForce = Optional.empty();
+    private boolean hasRows;
 
     /** A member and its last applied command. Changes in place, so that a command does not create an object. */
     private static final class Place {
@@ -76,6 +77,12 @@ final class Origins {
     /** Returns the number of the epoch, or 0 before the first configuration is known. */
     long epoch() {
         return inForce.isPresent() ? inForce.get().epoch() : 0;
+    }
+
+    /** True if any origin has had a command. */
+    boolean hasRows() {
+        hasRows = hasRows || !departed.isEmpty() || members.values().stream().anyMatch(place -> place.start >= 0);
+        return hasRows;
     }
 
     /** Returns the head of a snapshot with this mark and this digest of the log. */

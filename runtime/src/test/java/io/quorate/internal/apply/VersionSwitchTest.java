@@ -53,21 +53,20 @@ class VersionSwitchTest {
     @Test
     void commandsAwaitEventsOnlyWhileTheirVersionMayCome() {
         ticks(1);
-        assertThat(versions.awaitsEvents()).as("during an upgrade").isFalse();
+        assertThat(versions.isInForce(1)).as("during an upgrade").isTrue();
         versions.awaitEventsOf(2);
-        assertThat(versions.awaitsEvents()).isTrue();
+        assertThat(versions.isInForce(1)).isFalse();
         reports("n3", 1);
-        assertThat(versions.awaitsEvents()).as("beside an older member").isFalse();
+        assertThat(versions.isInForce(1)).as("beside an older member").isTrue();
     }
 
     @Test
-    void commandsAwaitEventsOnlyBrieflyBesideASilentMember() {
+    void commandsAwaitEventsOnlyBrieflyBesideASilentMemberAndAreThenRefused() {
         versions.awaitEventsOf(2);
-        for (int i = 0; i < LONG; i++) {
-            versions.awaitsEvents();
-            ticks(1);
-        }
-        assertThat(versions.awaitsEvents()).isFalse();
+        assertThat(refusal(1, 1)).isEmpty();
+        assertThat(refusal(1, LONG)).contains("needs version 2", "does not report its version", "emit their events");
+        versions.applied(2);
+        assertThat(versions.isInForce(1)).isTrue();
     }
 
     @Test

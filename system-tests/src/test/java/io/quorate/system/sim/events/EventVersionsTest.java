@@ -11,6 +11,7 @@ import io.quorate.api.Client;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.Event;
+import io.quorate.api.Outcome;
 import io.quorate.api.Since;
 import io.quorate.api.StartException;
 import io.quorate.api.StateMachine;
@@ -181,6 +182,40 @@ class EventVersionsTest {
 
             assertThat(cluster.replica("n1").events(Sell.class, 0).join()).hasSize(2);
         }
+    }
+
+    @Test
+    void aNewClusterRefusesCommandsWhileAStoppedMemberHoldsBackItsEvents() {
+        TestCluster<Shop> cluster = TestCluster.of(3, Two.MACHINE);
+        NODES.forEach(cluster::stop);
+        List.of("n1", "n2").forEach(cluster::restart);
+        cluster.advance(Duration.ofSeconds(10));
+        assertThat(cluster.replica("n1").status().version()).isEqualTo(1);
+
+        for (Client<Shop> caller : List.of(cluster.replica("n1"), cluster.client())) {
+            assertThat(caller.propose(new Two.Fill(0)).join())
+                    .isInstanceOfSatisfying(Outcome.Dropped.class, dropped -> assertThat(dropped.reason())
+                            .contains("events", "n3 does not report its version; start it"));
+        }
+        cluster.restart("n3");
+        cluster.advance(Duration.ofSeconds(2));
+        cluster.client().propose(new Two.Fill(0)).join().orThrow();
+        assertThat(cluster.replica("n1").events(Sell.class, 0).join()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUpgradeBesideAStoppedMemberDoesNotWaitForEvents(boolean hasSnapshot) {
+        TestCluster<Shop> cluster = TestCluster.of(3, One.MACHINE);
+        cluster.replica("n3").propose(new One.Fill(0)).join().orThrow();
+        if (hasSnapshot) {
+            NODES.forEach(cluster::restartFromSnapshot);
+        }
+        cluster.stop("n3");
+        List.of("n1", "n2").forEach(node -> cluster.restart(node, Two.MACHINE));
+        cluster.advance(Duration.ofSeconds(10));
+
+        assertThat(cluster.replica("n1").propose(new Two.Fill(0)).join()).isInstanceOf(Outcome.Decided.class);
     }
 
     @ParameterizedTest
