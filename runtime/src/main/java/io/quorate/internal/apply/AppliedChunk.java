@@ -18,4 +18,9 @@ import java.util.Optional;
  * @param exceptions the indexes at which the applied command differs from the log; see {@link AppliedCommands}
  */
 public record AppliedChunk(
-        LogTime time, ClusterTime nextTimer, int version, boolean hasCommands, Failures failures, Map<Long, Optional<byte[]>> exceptions) {}
+        LogTime time,
+        ClusterTime nextTimer,
+        int version,
+        boolean hasCommands,
+        Failures failures,
+        Map<Long, Optional<byte[]>> exceptions) {}

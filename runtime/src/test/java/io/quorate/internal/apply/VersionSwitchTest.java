@@ -10,6 +10,7 @@ import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.spi.Hello;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -54,15 +55,21 @@ class VersionSwitchTest {
     void commandsAwaitEventsOnlyWhileTheirVersionMayCome() {
         ticks(1);
         assertThat(versions.isInForce(1)).as("during an upgrade").isTrue();
-        versions.awaitEventsOf(2);
-        assertThat(versions.isInForce(1)).isFalse();
+        versions.awaitEventsOf(Set.of(2, 3));
+        reports("n3", 2);
+        ticks(1);
+        assertThat(versions.isInForce(1)).as("while all may have version 2").isFalse();
         reports("n3", 1);
+        ticks(1);
         assertThat(versions.isInForce(1)).as("beside an older member").isTrue();
+        reports("n3", 3);
+        ticks(1);
+        assertThat(versions.isInForce(1)).as("after a command may have left").isTrue();
     }
 
     @Test
     void commandsAwaitEventsOnlyBrieflyBesideASilentMemberAndAreThenRefused() {
-        versions.awaitEventsOf(2);
+        versions.awaitEventsOf(Set.of(2));
         assertThat(refusal(1, 1)).isEmpty();
         assertThat(refusal(1, LONG)).contains("needs version 2", "does not report its version", "emit their events");
         versions.applied(2);

@@ -184,6 +184,23 @@ class EventVersionsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aTimerOfTheFirstMigrationEmitsTheEventsOfALaterVersion(int nodes) {
+        StateMachine<Shop> machine = StateMachine.of(Shop::new)
+                .command(1, Sell.class)
+                .migration((shop, context) -> context.after(Duration.ZERO, new Sell(1)))
+                .version(2)
+                .event(Sell.class, 1_000);
+        TestCluster<Shop> cluster = TestCluster.of(nodes, machine);
+        cluster.advance(Duration.ofSeconds(3));
+        cluster.client().propose(new Sell(2)).join().orThrow();
+
+        assertThat(cluster.client().events(Sell.class, 0).join())
+                .extracting(Event::value)
+                .containsExactly(new Sell(1), new Sell(2));
+    }
+
     @Test
     void aNewClusterRefusesCommandsWhileAStoppedMemberHoldsBackItsEvents() {
         TestCluster<Shop> cluster = TestCluster.of(3, Two.MACHINE);
@@ -194,8 +211,10 @@ class EventVersionsTest {
 
         for (Client<Shop> caller : List.of(cluster.replica("n1"), cluster.client())) {
             assertThat(caller.propose(new Two.Fill(0)).join())
-                    .isInstanceOfSatisfying(Outcome.Dropped.class, dropped -> assertThat(dropped.reason())
-                            .contains("events", "n3 does not report its version; start it"));
+                    .isInstanceOfSatisfying(
+                            Outcome.Dropped.class,
+                            dropped -> assertThat(dropped.reason())
+                                    .contains("events", "n3 does not report its version; start it"));
         }
         cluster.restart("n3");
         cluster.advance(Duration.ofSeconds(2));
