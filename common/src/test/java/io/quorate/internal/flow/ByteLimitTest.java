@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ByteLimitTest {
     private static final int FRAME_BYTES = 8_000;
 
-    private record Frame(ByteLimit source, long sentAt, double arrivesAt) {}
+    private record Frame(ByteLimit source, long burst, long sentAt, double arrivesAt) {}
 
     private final Queue<Frame> link = new ArrayDeque<>();
     private ObjLongConsumer<ByteLimit> measure = (source, micros) -> source.measured(FRAME_BYTES, micros);
@@ -33,6 +34,7 @@ class ByteLimitTest {
                 Frame frame = link.remove();
                 frame.source.ended(FRAME_BYTES);
                 measure.accept(frame.source, 1_000 * (now - frame.sentAt));
+                frame.source.prove(frame.burst, 1_000 * (now - frame.sentAt));
                 longestMillis = Math.max(longestMillis, now - frame.sentAt);
                 deliveredBytes += FRAME_BYTES;
             }
@@ -43,7 +45,7 @@ class ByteLimitTest {
                 while (source.room() > 0) {
                     source.sent(FRAME_BYTES);
                     freeAt = Math.max(freeAt, now) + FRAME_BYTES / bytesPerMilli;
-                    link.add(new Frame(source, now, freeAt + distanceMillis));
+                    link.add(new Frame(source, source.bytes(), now, freeAt + distanceMillis));
                 }
             }
         }
@@ -81,10 +83,45 @@ class ByteLimitTest {
         assertThat(limit.room()).isEqualTo(ByteLimit.LEAST_BYTES);
     }
 
+    /** Returns a limit with an allowance of 300 ms, whose path has delivered a megabyte in some time. */
+    private static ByteLimit afterBurst(long micros) {
+        ByteLimit limit = source();
+        limit.measured(0, Math.min(micros, 200_000));
+        limit.lengthen(200_000);
+        limit.prove(1_000_000, micros);
+        return limit;
+    }
+
+    @Test
+    void aBurstProvesWhatThePathDeliversInItsAllowance() {
+        assertThat(afterBurst(200_000).room()).isEqualTo(1_500_000);
+        assertThat(afterBurst(1_000).room()).as("a shaped link").isEqualTo(4_000_000);
+        assertThat(afterBurst(301_000).room()).isEqualTo(ByteLimit.LEAST_BYTES);
+    }
+
+    @Test
+    void aProofLastsUntilTheNextBurstButNotForever() {
+        ByteLimit limit = afterBurst(200_000);
+        IntStream.range(0, 40).forEach(tick -> limit.tick());
+        assertThat(limit.room()).isGreaterThan(1_000_000);
+        IntStream.range(0, 400).forEach(tick -> limit.tick());
+        assertThat(limit.room()).isEqualTo(ByteLimit.LEAST_BYTES);
+    }
+
+    @Test
+    void aLateBurstEndsAProofUnlessItMayHaveWaitedForASync() {
+        ByteLimit limit = afterBurst(200_000);
+        limit.prove(100_000, 500_000);
+        assertThat(limit.room()).isEqualTo(1_500_000);
+        limit.prove(200_000, 500_000);
+        assertThat(limit.room()).isEqualTo(ByteLimit.LEAST_BYTES);
+    }
+
     @Test
     void aNewRouteBeginsWithTheLeastLimit() {
         ByteLimit limit = source();
         limit.measured(1 << 20, 1_000);
+        limit.prove(1 << 20, 1_000);
         limit.reroute();
         assertThat(limit.room()).isEqualTo(ByteLimit.LEAST_BYTES);
         assertThat(limit.distanceMicros()).isZero();

@@ -140,19 +140,24 @@ class LongerPathTest {
     }
 
     /** Commands queue at the node until it has measured its path again, so their answers are late for a while. */
-    @ParameterizedTest(name = "{0}, {1} voters, {2}, {3} bytes, syncs of {4} ms")
+    @ParameterizedTest(name = "{0}, {1} voters, {2}, {3} bytes, syncs of {4} ms, {5} seeds")
     @CsvSource({
-        "raft, 5, remote follower, 8000, 40",
-        "raft, 3, remote leader, 60000, 100",
-        "omnipaxos, 5, remote leader, 25000, 100"
+        "raft, 5, remote follower, 8000, 40, 2",
+        "raft, 3, remote leader, 60000, 100, 4",
+        "omnipaxos, 5, remote leader, 25000, 100, 16"
     })
     void aRemoteLoadThatNeedsVerdictsIsDecidedWhenTheRoundTripGrows(
-            String protocol, int voters, String place, int bytes, int syncMillis) {
-        SimSetup setup = SimSetup.of(Quorate.with().protocol(protocol), 1).withNodes(voters);
-        try (BusyCluster cluster = new BusyCluster(setup, new Shape(false, true, 0))) {
-            cluster.sim.names().forEach(name -> node(cluster.sim, name).syncMicros(1_000L * syncMillis));
-            assertAllDecided(
-                    cluster, clients(cluster, place), bytes, () -> moveAway(cluster, cluster.sim.names(), 200));
+            String protocol, int voters, String place, int bytes, int syncMillis, int seeds) {
+        for (int seed = 1; seed <= seeds; seed++) {
+            SimSetup setup =
+                    SimSetup.of(Quorate.with().protocol(protocol), seed).withNodes(voters);
+            try (BusyCluster cluster = new BusyCluster(setup, new Shape(false, true, 0))) {
+                cluster.sim.names().forEach(name -> node(cluster.sim, name).syncMicros(1_000L * syncMillis));
+                assertAllDecided(
+                        cluster, clients(cluster, place), bytes, () -> moveAway(cluster, cluster.sim.names(), 200));
+            } catch (AssertionError e) {
+                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+            }
         }
     }
 }
