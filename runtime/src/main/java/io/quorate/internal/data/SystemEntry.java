@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -210,6 +211,20 @@ public sealed interface SystemEntry {
         return block.kind(position) == EntryKind.COMMAND
                 && block.sequence(position) == OF_LEADER
                 && kindOf(block.payload(position)) == kind;
+    }
+
+    /** Returns the index of the last check in a block that begins at an index. */
+    static OptionalLong lastCheck(long first, EntryBlock block) {
+        ByteBuffer view = null;
+        for (int i = block.count() - 1; i >= 0; i--) {
+            if (block.isOfSession(i)) {
+                view = view == null ? block.bytes() : view;
+                if (kindOf(block.payload(i, view)) == CHECK) {
+                    return OptionalLong.of(first + i);
+                }
+            }
+        }
+        return OptionalLong.empty();
     }
 
     /** Returns the first byte of a payload; 0 if it is empty. */

@@ -30,10 +30,13 @@ import java.util.stream.Stream;
  */
 final class StateChecks {
     /** The time for which a check waits while no member reads its state or recovers. */
-    private static final long TIMEOUT_TICKS = Ticks.ofMillis(10_000);
+    static final int TIMEOUT_MILLIS = 10_000;
 
     /** Half of the administrator's default timeout, so that a member which never gets ready still leaves a partial result. */
-    private static final long MAX_WAIT_TICKS = Ticks.ofMillis(300_000);
+    static final int MAX_WAIT_MILLIS = 300_000;
+
+    private static final long TIMEOUT_TICKS = Ticks.ofMillis(TIMEOUT_MILLIS);
+    private static final long MAX_WAIT_TICKS = Ticks.ofMillis(MAX_WAIT_MILLIS);
 
     /** A quicker digest needs no announcement. */
     private static final long BRIEF_TICKS = Ticks.ofMillis(1_000);

@@ -10,4 +10,21 @@ public interface LogListener {
 
     /** Forgets the entries from an index on. */
     default void truncate(long from) {}
+
+    /** Returns a listener that tells this one, and then another one. */
+    default LogListener andThen(LogListener next) {
+        return new LogListener() {
+            @Override
+            public void append(long first, EntryBlock block) {
+                LogListener.this.append(first, block);
+                next.append(first, block);
+            }
+
+            @Override
+            public void truncate(long from) {
+                LogListener.this.truncate(from);
+                next.truncate(from);
+            }
+        };
+    }
 }

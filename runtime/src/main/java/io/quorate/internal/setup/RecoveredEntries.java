@@ -1,6 +1,7 @@
 package io.quorate.internal.setup;
 
 import io.quorate.api.NodeId;
+import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.snapshot.LogSizeIndex;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.LogStorage;
@@ -26,6 +27,7 @@ final class RecoveredEntries implements ObjLongConsumer<EntryBlock> {
     private long bytes;
     private long reportedEntries;
     private long reportedBytes;
+    private long lastCheck;
 
     RecoveredEntries(NodeId self, LogSizeIndex size) {
         this.self = self;
@@ -43,10 +45,15 @@ final class RecoveredEntries implements ObjLongConsumer<EntryBlock> {
         }
     }
 
+    long lastCheck() {
+        return lastCheck;
+    }
+
     @Override
     public void accept(EntryBlock block, long first) {
         long last = first + block.count() - 1;
         size.found(first, last, block.size());
+        lastCheck = SystemEntry.lastCheck(first, block).orElse(lastCheck);
         entries += block.count();
         bytes += block.size();
         if (entries - reportedEntries >= REPORT_ENTRIES || bytes - reportedBytes >= REPORT_BYTES) {

@@ -40,13 +40,15 @@ import java.util.stream.Stream;
  * @param recovery the log and the cells
  * @param changes the configurations in the log, by index
  * @param snapshots the snapshots with which the replica can begin
+ * @param lastCheck the last entry that requests a check; 0 if none is known
  */
 public record RecoveredState(
         Identity identity,
         Optional<Epoch> epoch,
         Recovery recovery,
         SortedMap<Long, Configuration> changes,
-        StartSnapshot snapshots) {
+        StartSnapshot snapshots,
+        long lastCheck) {
     private static final GuardedLogger LOG = new GuardedLogger(RecoveredState.class);
     private static final int ONE_ENTRY = 1;
 
@@ -58,7 +60,7 @@ public record RecoveredState(
 
     /** Returns this state with a store that can continue from an index. */
     public RecoveredState withStoreAt(long index) {
-        return new RecoveredState(identity, epoch, recovery, changes, snapshots.withStoreAt(index));
+        return new RecoveredState(identity, epoch, recovery, changes, snapshots.withStoreAt(index), lastCheck);
     }
 
     /** Returns the starts of other nodes that counted when this node ended. */
@@ -159,7 +161,8 @@ public record RecoveredState(
                             protocol,
                             Optional.empty(),
                             Optional.empty()));
-            return new RecoveredState(identity, epoch, recovery, changes, snapshots);
+            long lastCheck = entries.map(RecoveredEntries::lastCheck).orElse(0L);
+            return new RecoveredState(identity, epoch, recovery, changes, snapshots, lastCheck);
         } catch (MalformedException e) {
             throw StorageRecovery.unreadable(e);
         } catch (IOException e) {

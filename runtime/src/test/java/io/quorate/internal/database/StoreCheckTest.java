@@ -57,7 +57,8 @@ class StoreCheckTest {
                 Optional.empty(),
                 new Recovery(base == 0 ? Mark.NONE : new Mark(base, round), log, Map.of()),
                 new TreeMap<>(),
-                new StartSnapshot(snapshot.stream().toList(), snapshot, List.of(), 0));
+                new StartSnapshot(snapshot.stream().toList(), snapshot, List.of(), 0),
+                0);
         StateMachine<Object> machine =
                 StateMachine.<Object>stored(directory -> store.reopened()).command(1, StoredNode.Schedule.class);
         return StoreCheck.open(new Application<>(machine).stored().orElseThrow(), Path.of("unused"), recovered, false);

@@ -44,7 +44,8 @@ class LoggedVerdictsTest {
                 Optional.empty(),
                 new Recovery(Mark.NONE, EntryRange.of(1, List.of()), Map.of()),
                 new TreeMap<>(),
-                new StartSnapshot(List.of(), Optional.empty(), List.of(), 0));
+                new StartSnapshot(List.of(), Optional.empty(), List.of(), 0),
+                0);
         log = LoggedVerdicts.ifNeeded(new Application<>(Texts.MACHINE.failingAlone()), null, new FakeStorage(), empty)
                 .orElseThrow();
         log.append(1, Blocks.commands("n1", 1, 1, "a", "b", "c"));

@@ -18,6 +18,7 @@ final class SlowState implements SnapshotFormat<SlowState.Count> {
     private final boolean offersView;
     long saveMillis;
     long loadMillis;
+    int saves;
     int openViews;
     int maxOpenViews;
     boolean hasLoadedBesideView;
@@ -45,6 +46,7 @@ final class SlowState implements SnapshotFormat<SlowState.Count> {
     }
 
     private void write(long value, OutputStream out) throws IOException {
+        saves++;
         SlowTask.spend(saveMillis * 1_000);
         new DataOutputStream(out).writeLong(value);
     }

@@ -1,0 +1,133 @@
+package io.quorate.system.sim.state;
+
+import static io.quorate.testkit.sim.SimInternals.admin;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Quorate;
+import io.quorate.api.NodeId;
+import io.quorate.internal.admin.StateCheck;
+import io.quorate.testkit.sim.SimCluster;
+import io.quorate.testkit.sim.SimInternals;
+import io.quorate.testkit.sim.SimSetup;
+import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The entries of {@code admin check} for which members save their state, and the answer if a member cannot. Time is virtual. */
+class CheckAttemptsTest {
+    private final Map<String, SlowState> states = new TreeMap<>();
+    private SimCluster cluster;
+    private String leader;
+    private String follower;
+
+    private void start(String protocol, boolean offersView, boolean failsAlone) {
+        SimInternals.World world = SimInternals.World.of(
+                SimSetup.of(Quorate.with().protocol(protocol), 1), new SlowState(offersView, failsAlone).machine);
+        world.slowTasks(true);
+        world.atSetUp(node -> node.install(
+                states.computeIfAbsent(node.id().text(), any -> new SlowState(offersView, failsAlone)).machine));
+        cluster = world.start();
+        Stream.of("n1", "n2", "n3", "n4").forEach(node -> cluster.time().setCalendar(node, 0));
+        cluster.runFor(4_000);
+        leader = cluster.leader().orElseThrow();
+        follower = cluster.others(leader).get(0);
+    }
+
+    @AfterEach
+    void endSlowTasks() {
+        cluster.names().forEach(cluster::crash);
+    }
+
+    private void assertThatCheckSucceedsAt(String node) throws IOException {
+        StateCheck check = admin(cluster, node).check();
+        assertThat(check.isComplete() && check.isEqual()).as("%s", check).isTrue();
+    }
+
+    private void checkRepeatedly(int times) throws IOException {
+        for (int i = 0; i < times; i++) {
+            var unused = cluster.replica(leader)
+                    .orElseThrow()
+                    .part(states.get(leader).machine)
+                    .propose(new SlowState.Add());
+            assertThatCheckSucceedsAt(leader);
+        }
+    }
+
+    private int savesUntilCaughtUp(String node, Runnable start) {
+        long decided = cluster.decided();
+        states.values().forEach(state -> state.saves = 0);
+        start.run();
+        SimInternals.await(
+                cluster,
+                () -> "the replay",
+                () -> cluster.replicaStatus(node)
+                        .filter(now -> now.applied() >= decided)
+                        .isPresent(),
+                10_000);
+        cluster.runFor(100);
+        return states.get(node).saves;
+    }
+
+    private int savesOfRestart() {
+        cluster.crash(follower);
+        return savesUntilCaughtUp(follower, () -> cluster.restart(follower));
+    }
+
+    private int savesOfNewNode() {
+        cluster.join("n4");
+        cluster.runFor(1_000);
+        return savesUntilCaughtUp(
+                "n4", () -> cluster.replica(leader).orElseThrow().addLearner(NodeId.of("n4"), false));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft, false", "omnipaxos, true"})
+    void aReplaySavesTheStateOnlyForTheLastCheck(String protocol, boolean failsAlone) throws IOException {
+        start(protocol, false, failsAlone);
+        checkRepeatedly(5);
+
+        assertThat(savesOfRestart()).isEqualTo(1);
+        assertThat(savesOfNewNode()).isEqualTo(1);
+        assertThatCheckSucceedsAt(follower);
+    }
+
+    @Test
+    void aReplaySkipsACheckWhoseFiveMinutesAreOver() throws IOException {
+        start("raft", false, false);
+        checkRepeatedly(2);
+        cluster.runFor(315_000);
+
+        assertThat(savesOfRestart()).isZero();
+        assertThat(savesOfNewNode()).isZero();
+        assertThatCheckSucceedsAt(follower);
+    }
+
+    @Test
+    void aRestartedMemberAnswersTheOpenCheckWithoutARepetition() throws IOException {
+        start("raft", false, false);
+        checkRepeatedly(2);
+        states.values().forEach(state -> state.saves = 0);
+        cluster.crash(follower);
+        cluster.at(cluster.nowMillis() + 3_000, () -> cluster.restart(follower));
+
+        assertThatCheckSucceedsAt(leader);
+
+        assertThat(states.get(leader).saves).isEqualTo(1);
+    }
+
+    @Test
+    void aMemberWhoseClockIsAheadStillAnswers() throws IOException {
+        start("raft", false, false);
+        cluster.time().setCalendar(follower, 86_400_000);
+        cluster.runFor(1_000);
+
+        assertThatCheckSucceedsAt(leader);
+
+        assertThat(states.values()).allMatch(state -> state.saves == 1);
+    }
+}
