@@ -1,6 +1,5 @@
 package io.quorate.client.internal;
 
-import io.quorate.internal.messages.RemoteCodec;
 import io.quorate.spi.Hello;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.Reception;
@@ -59,6 +58,8 @@ final class ClientSocket implements Dialer.Conversation {
     private final Socket socket;
     private final DataInputStream in;
     private Hello host;
+    /** Serves one frame after another. Only one thread sends at a time. */
+    private ByteBuffer outgoing = ByteBuffer.allocate(0);
 
     private ClientSocket(Socket plain, Socket socket) throws IOException {
         this.plain = plain;
@@ -113,7 +114,7 @@ final class ClientSocket implements Dialer.Conversation {
                 .putInt(MAGIC)
                 .putInt(CLIENT_FORMAT)
                 .putInt(body.length)
-                .putInt(checksum(body, 0))
+                .putInt(checksum(body, 0, body.length))
                 .put(body));
         if (in.readInt() != MAGIC || in.readInt() != NODE_FORMAT) {
             throw new MalformedException("this is not the protocol of Quorate");
@@ -154,20 +155,20 @@ final class ClientSocket implements Dialer.Conversation {
         int expected = in.readInt();
         byte[] bytes = new byte[length];
         in.readFully(bytes);
-        if (checksum(bytes, 0) != expected) {
+        if (checksum(bytes, 0, length) != expected) {
             throw new MalformedException("the checksum of a message does not match");
         }
         return bytes;
     }
 
-    private static int checksum(byte[] bytes, int from) {
+    private static int checksum(byte[] bytes, int from, int length) {
         CRC32C sum = new CRC32C();
-        sum.update(bytes, from, bytes.length - from);
+        sum.update(bytes, from, length);
         return (int) sum.getValue();
     }
 
-    private void write(ByteBuffer full) throws IOException {
-        socket.getOutputStream().write(RemoteCodec.array(full));
+    private void write(ByteBuffer filled) throws IOException {
+        socket.getOutputStream().write(filled.array(), 0, filled.position());
     }
 
     @Override
@@ -178,9 +179,10 @@ final class ClientSocket implements Dialer.Conversation {
     @Override
     public void say(ByteBuffer request) throws IOException {
         int head = 2 * Integer.BYTES;
-        ByteBuffer frame = ByteBuffer.allocate(head + 1 + request.remaining());
-        frame.putInt(1 + request.remaining()).putInt(0).put(DATA).put(request);
-        write(frame.putInt(Integer.BYTES, checksum(frame.array(), head)));
+        int length = 1 + request.remaining();
+        outgoing = head + length <= outgoing.capacity() ? outgoing.clear() : ByteBuffer.allocate(head + length);
+        outgoing.putInt(length).putInt(0).put(DATA).put(request);
+        write(outgoing.putInt(Integer.BYTES, checksum(outgoing.array(), head, length)));
     }
 
     /** Returns nothing after a keep-alive, too. A frame that stops in its middle for the same time ends the connection. */

@@ -48,6 +48,9 @@ final class Queries extends RepeatedCalls {
     public void tick() {
         boolean isSteady = hasWaiting() && times.areSteady(core.now());
         backlog.shed(core.now(), isSteady ? core.needed(times) : -1, isSteady, RemoteQuery::shed);
+        while (oldest() instanceof RemoteQuery<?> oldest && oldest.due() <= core.now()) {
+            oldest.expire();
+        }
         super.tick();
     }
 }

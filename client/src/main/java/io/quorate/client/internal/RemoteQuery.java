@@ -10,6 +10,7 @@ import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteAnswer.Value;
 import io.quorate.internal.messages.RemoteRequest;
+import io.quorate.internal.messages.Retries;
 import io.quorate.spi.support.Ticks;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
@@ -21,7 +22,7 @@ import java.util.function.Supplier;
  *
  * @param <A> the type of the answer
  */
-final class RemoteQuery<A> extends RepeatedCalls.Timed {
+final class RemoteQuery<A> extends RepeatedCalls.Repeated {
     /** A query may be the cause if its node is left after this time. */
     private static final int SUSPECT_TICKS = Ticks.ofMillis(1_000);
 
@@ -34,6 +35,7 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
     /** Empty for a linearizable query. */
     private final OptionalLong atLeast;
 
+    private final long deadline;
     private long sentAt;
     private boolean isSuspect;
 
@@ -43,6 +45,12 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
         this.query = query;
         this.bytes = ByteBuffer.wrap(bytes);
         this.atLeast = atLeast;
+        this.deadline = core.now() + core.deadlineTicks();
+    }
+
+    @Override
+    public long due() {
+        return deadline;
     }
 
     boolean isReport() {
@@ -119,9 +127,10 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
         }
     }
 
-    /** A retry would only keep the node busy again. */
-    @Override
-    void expire(String reason) {
+    /** Ends the query at its deadline. If the node has worked on it all the time, a retry would only keep the node busy again. */
+    void expire() {
+        String cause = obstacle.isEmpty() ? "" : "; the last answer was: " + obstacle;
+        String reason = "no answer within " + core.deadline() + "; " + core.contact.describe() + cause;
         if (isReport()) {
             cancel();
         }
@@ -130,7 +139,7 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
                     reason
                             + ", which has worked on the query or on sending large answers all this time; ask for smaller parts, or raise Clients.deadline");
         } else {
-            super.expire(reason);
+            abandon(Retries.mark(reason));
         }
     }
 

@@ -171,6 +171,11 @@ public final class Reads {
         scheduler.serve(List.of(read));
     }
 
+    /** Sets a task that runs on the applier's lane after each turn of reads. */
+    public void afterServing(Runnable task) {
+        scheduler.afterServing = task;
+    }
+
     /** Lets all further reads run at once. */
     public void disableFlowControl() {
         scheduler.isPaced = false;

@@ -31,7 +31,7 @@ public final class WireOutput {
      * @param maxBytes the maximum size
      */
     public WireOutput(int maxBytes) {
-        output = new Output(Math.min(256, maxBytes), maxBytes);
+        output = new Output(Math.min(48, maxBytes), maxBytes);
     }
 
     /**
