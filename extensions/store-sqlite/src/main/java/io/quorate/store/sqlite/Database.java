@@ -8,6 +8,7 @@ import java.util.List;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteOpenMode;
 
 /** A connection for the store's own SQL. Transactions begin and end only by statements. */
 final class Database implements AutoCloseable {
@@ -29,6 +30,8 @@ final class Database implements AutoCloseable {
         NativeLibrary.load();
         SQLiteConfig config = new SQLiteConfig();
         config.setReadOnly(isReadOnly);
+        // The application can switch the shared cache on for the whole process. A view would then lock tables.
+        config.setOpenMode(SQLiteOpenMode.PRIVATECACHE);
         config.setBusyTimeout(10_000);
         connection = (SQLiteConnection) config.createConnection("jdbc:sqlite:" + name);
         // Otherwise the driver tries to begin and commit a transaction after each statement.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.Store.View;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.sqlite.SQLiteConfig;
 
 class SqliteStoreTest extends OpenStore {
     private Path file() {
@@ -37,6 +39,29 @@ class SqliteStoreTest extends OpenStore {
         SqliteStore.open(parent.resolve("new")).close();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(parent.resolve("new"))))
                 .isEqualTo("rwx------");
+    }
+
+    @Test
+    void aViewLocksNoTableIfTheApplicationSharesItsCache(@TempDir Path empty) throws IOException, SQLException {
+        shareCache();
+        try (SqliteStore other = SqliteStore.open(empty)) {
+            run(other.state(), "create table t(a)", "insert into t values (1)");
+            other.commit(POSITION);
+            shareCache();
+            try (View<Sql> view = other.view().orElseThrow()) {
+                assertThat(view.state().list(Long.class, "select a from t")).containsExactly(1L);
+                other.state().update("insert into t values (2)");
+                other.commit(POSITION);
+                assertThat(view.state().list(Long.class, "select a from t")).containsExactly(1L);
+            }
+        }
+    }
+
+    /** The driver applies this choice to the next connection that the process opens. */
+    private static void shareCache() throws SQLException {
+        SQLiteConfig config = new SQLiteConfig();
+        config.setSharedCache(true);
+        config.createConnection("jdbc:sqlite:file::memory:").close();
     }
 
     @Test
