@@ -139,6 +139,9 @@ final class Database implements AutoCloseable {
         changes.put(own(), POSITION, stored);
         boolean isShortened = log.isShortened();
         rocks.write(tuning.synced, changes);
+        // RocksDB moves a queue's files to its last level unchanged, and drops their tombstones only when a
+        // snapshot is released.
+        rocks.releaseSnapshot(rocks.getSnapshot());
         if (log.isLost() || isShortened) {
             LOG.warn("another program has deleted or shortened a *.log file of RocksDB. Stop it; a new log begins");
             // The write buffers still have all that the log had.

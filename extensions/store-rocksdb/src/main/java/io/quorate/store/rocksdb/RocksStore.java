@@ -1,7 +1,11 @@
 package io.quorate.store.rocksdb;
 
+import static io.quorate.store.rocksdb.Ranges.END;
+
 import io.quorate.api.SnapshotFormat.Frozen;
 import io.quorate.api.Store;
+import io.quorate.store.rocksdb.Gaps.Stretch;
+import io.quorate.store.rocksdb.Ranges.Range;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -25,18 +29,25 @@ public final class RocksStore implements Store<KeyValues> {
     private static final String INTERRUPTED =
             "the replica has interrupted this command or migration, or the caller of this report has given up";
 
+    private static final int MANY_DELETIONS = 32;
+
     /** Guards the native objects, because a call on a closed one would crash the JVM. */
     private final Object lock = new Object();
 
     private final Database database;
     private final PieceKeys pieceKeys;
+    private final Gaps gaps;
     private final Pieces pieces = new GuardedPieces();
     private final KeyValues state = new State(true);
     private final KeyValues readOnlyState = new State(false);
     private final Set<Export> exports = ConcurrentHashMap.newKeySet();
     private final Set<ReportView> views = ConcurrentHashMap.newKeySet();
 
+    /** Ranges without a key in the open transaction. With them, a scan's start skips the transaction's own deletions. */
+    private final Ranges emptied = new Ranges();
+
     private WriteBatchWithIndex transaction = new WriteBatchWithIndex(true);
+    private long deletions;
     private long changes;
     private int runningScans;
     private boolean closed;
@@ -61,6 +72,7 @@ public final class RocksStore implements Store<KeyValues> {
     private RocksStore(Database database) {
         this.database = database;
         pieceKeys = new PieceKeys(database);
+        gaps = new Gaps(database);
     }
 
     /**
@@ -119,6 +131,7 @@ public final class RocksStore implements Store<KeyValues> {
         endTransaction(() -> {
             database.commit(transaction, position);
             pieceKeys.noteCommit();
+            gaps.noteCommit(transaction);
         });
     }
 
@@ -170,6 +183,7 @@ public final class RocksStore implements Store<KeyValues> {
     public void load(InputStream in) throws IOException {
         endTransaction(() -> {
             pieceKeys.rollBack();
+            gaps.clear();
             Import.run(in, database);
         });
     }
@@ -208,6 +222,8 @@ public final class RocksStore implements Store<KeyValues> {
         guarded(() -> {
             requireNoScan();
             step.run();
+            emptied.clear();
+            deletions = 0;
             // A cleared batch would keep the memory of the largest transaction.
             transaction.close();
             transaction = new WriteBatchWithIndex(true);
@@ -291,13 +307,22 @@ public final class RocksStore implements Store<KeyValues> {
         public void put(byte[] key, byte[] value) {
             Objects.requireNonNull(key, "the key must not be null");
             Objects.requireNonNull(value, "the value must not be null; call delete to remove a key");
-            change(() -> transaction.put(key, value));
+            change(() -> {
+                Range range = emptied.around(key);
+                if (range != null) {
+                    emptied.split(range, key, true);
+                }
+                transaction.put(key, value);
+            });
         }
 
         @Override
         public void delete(byte[] key) {
             Objects.requireNonNull(key, "the key must not be null");
-            change(() -> transaction.delete(key));
+            change(() -> {
+                deletions++;
+                transaction.delete(key);
+            });
         }
 
         private void change(Step step) {
@@ -317,10 +342,8 @@ public final class RocksStore implements Store<KeyValues> {
             Objects.requireNonNull(visitor, "the visitor must not be null");
             unchecked(() -> {
                 runningScans++;
-                try (RocksIterator committed = database.rocks.newIterator(database.content());
-                        RocksIterator entries = transaction.newIteratorWithBase(database.content(), committed)) {
-                    entries.seek(from);
-                    visit(entries, visitor);
+                try {
+                    new Scan(from, visitor).run();
                     return null;
                 } finally {
                     runningScans--;
@@ -328,22 +351,70 @@ public final class RocksStore implements Store<KeyValues> {
             });
         }
 
-        private void visit(RocksIterator entries, BiPredicate<byte[], byte[]> visitor) throws RocksDBException {
-            while (entries.isValid()) {
-                stopIfInterrupted();
-                byte[] key = entries.key();
-                byte[] next = Database.after(key); // The visitor may overwrite its array.
-                long before = changes;
-                if (!visitor.test(key, entries.value())) {
-                    return;
-                }
-                if (changes == before) {
-                    entries.next();
-                } else {
-                    entries.seek(next); // A change of the batch invalidates the iterator's position.
-                }
+        /** Visits the keys stretch by stretch, so that no iterator enters a known gap. */
+        private final class Scan {
+            private final BiPredicate<byte[], byte[]> visitor;
+
+            /** Where the scan has begun; null once it has found a key. */
+            private byte[] start;
+
+            /** The lowest key that the scan may still visit. */
+            private byte[] next;
+
+            Scan(byte[] from, BiPredicate<byte[], byte[]> visitor) {
+                this.visitor = visitor;
+                start = from.clone();
+                Range passed = emptied.around(start);
+                next = passed == null ? start : passed.end;
             }
-            entries.status();
+
+            void run() throws RocksDBException {
+                boolean isLimited = true;
+                while (next != END) {
+                    stopIfInterrupted();
+                    try (Stretch stretch = gaps.open(transaction, next, isLimited)) {
+                        if (!visit(stretch)) {
+                            return;
+                        }
+                        boolean isStopped = stretch.isStopped();
+                        isLimited = !isStopped || gaps.learn(transaction, next);
+                        next = isStopped ? next : stretch.end;
+                    }
+                }
+                noteFirst(END);
+            }
+
+            /** Returns false if the visitor has ended the scan. */
+            private boolean visit(Stretch stretch) {
+                RocksIterator entries = stretch.entries;
+                entries.seek(next);
+                while (entries.isValid()) {
+                    stopIfInterrupted();
+                    byte[] key = entries.key();
+                    if (!Ranges.isBefore(key, stretch.end)) {
+                        break;
+                    }
+                    noteFirst(key);
+                    next = Database.after(key); // The visitor may overwrite its array.
+                    long before = changes;
+                    if (!visitor.test(key, entries.value())) {
+                        return false;
+                    }
+                    if (changes == before) {
+                        entries.next();
+                    } else {
+                        entries.seek(next); // A change of the batch invalidates the iterator's position.
+                    }
+                }
+                return true;
+            }
+
+            private void noteFirst(byte[] key) {
+                if (start != null && deletions >= MANY_DELETIONS) {
+                    emptied.add(start, key == END ? END : key.clone());
+                }
+                start = null;
+            }
         }
 
         private void stopIfInterrupted() {
