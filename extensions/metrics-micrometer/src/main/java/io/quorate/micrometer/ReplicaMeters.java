@@ -13,6 +13,7 @@ import io.quorate.api.Metric;
 import io.quorate.api.Metrics;
 import io.quorate.api.Replica;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -37,13 +38,15 @@ public final class ReplicaMeters implements MeterBinder {
         this.tags = Tags.of(tags);
     }
 
+    /** Registers the meters. They replace those of an earlier binding with the same tags, such as that of a closed replica. */
     @Override
     public void bindTo(MeterRegistry registry) {
+        Binding binding = Binding.replacing(registry, tags);
         for (Metric metric : Metric.values()) {
             switch (metric.kind()) {
-                case COUNTER -> counters(registry, metric);
-                case GAUGE -> gauges(registry, metric);
-                case HISTOGRAM -> timer(registry, metric);
+                case COUNTER -> counters(registry, binding, metric);
+                case GAUGE -> gauges(registry, binding, metric);
+                case HISTOGRAM -> timer(registry, binding, metric);
             }
         }
     }
@@ -56,23 +59,25 @@ public final class ReplicaMeters implements MeterBinder {
         return metric.label().isEmpty() ? tags : tags.and(metric.label(), value);
     }
 
-    private void counters(MeterRegistry registry, Metric metric) {
+    private void counters(MeterRegistry registry, Binding binding, Metric metric) {
         // A value without a label may still be missing.
         Set<String> values =
                 metric.label().isEmpty() ? Set.of("") : metrics.values(metric).keySet();
-        values.forEach(value -> FunctionCounter.builder(name(metric), metrics, all -> all.value(metric, value))
-                .description(metric.help())
-                .tags(tags(metric, value))
-                .register(registry));
+        values.forEach(value ->
+                binding.add(FunctionCounter.builder(name(metric), metrics, all -> all.value(metric, value))
+                        .description(metric.help())
+                        .tags(tags(metric, value))
+                        .register(registry)));
     }
 
-    private void gauges(MeterRegistry registry, Metric metric) {
+    private void gauges(MeterRegistry registry, Binding binding, Metric metric) {
         if (metric.label().isEmpty()) {
-            Gauge.builder(name(metric), () -> metrics.value(metric))
+            binding.add(Gauge.builder(name(metric), binding, kept -> metrics.value(metric))
+                    .strongReference(true)
                     .description(metric.help())
                     .baseUnit(unit(metric))
                     .tags(tags)
-                    .register(registry);
+                    .register(registry));
             return;
         }
         MultiGauge gauges = MultiGauge.builder(name(metric))
@@ -80,8 +85,8 @@ public final class ReplicaMeters implements MeterBinder {
                 .baseUnit(unit(metric))
                 .tags(tags)
                 .register(registry);
-        register(gauges, metric);
-        replica.onChange(status -> register(gauges, metric)); // The members may have changed.
+        binding.show(gauges, rows(metric));
+        replica.onChange(status -> binding.show(gauges, rows(metric))); // The members may have changed.
     }
 
     /** Returns null for a number without a unit, as Micrometer expects. */
@@ -89,19 +94,20 @@ public final class ReplicaMeters implements MeterBinder {
         return metric.unit().isEmpty() ? null : metric.unit();
     }
 
-    private void register(MultiGauge gauges, Metric metric) {
-        gauges.register(metrics.values(metric).keySet().stream()
+    private List<MultiGauge.Row<?>> rows(Metric metric) {
+        return metrics.values(metric).keySet().stream()
                 .<MultiGauge.Row<?>>map(
                         value -> MultiGauge.Row.of(Tags.of(metric.label(), value), () -> metrics.value(metric, value)))
-                .toList());
+                .toList();
     }
 
-    private void timer(MeterRegistry registry, Metric metric) {
+    private void timer(MeterRegistry registry, Binding binding, Metric metric) {
         Timer timer = Timer.builder(name(metric))
                 .description(metric.help())
                 .tags(tags)
                 .serviceLevelObjectives(DurationHistogram.BOUNDS.toArray(Duration[]::new))
                 .register(registry);
+        binding.add(timer);
         metrics.histogram(metric).listen(nanos -> timer.record(nanos, TimeUnit.NANOSECONDS));
     }
 }

@@ -3,7 +3,9 @@ package io.quorate.micrometer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.api.Command;
@@ -20,6 +22,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the metrics as Prometheus gets them from an application with Micrometer. */
 class ReplicaMetersTest {
@@ -130,6 +134,39 @@ class ReplicaMetersTest {
                 .contains(
                         "quorate_proposals_applied_total{name=\"orders\"} 1.0",
                         "quorate_proposals_applied_total{name=\"locks\"} 0.0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewBindingReplacesThatOfAClosedReplica(boolean isComposite) {
+        MeterRegistry bound = isComposite ? new CompositeMeterRegistry().add(registry) : registry;
+        bound.config().commonTags("app", "a");
+        new ReplicaBeanMeters(Map.of("own", replica, "other", cluster.replica("n2"))).bindTo(bound);
+        replica.propose(new Add(1)).join().orThrow();
+        cluster.restart("n1");
+        assertThat(scrape()).contains("quorate_proposals_applied_total{app=\"a\",name=\"own\"} 1.0");
+
+        new ReplicaBeanMeters(Map.of("own", cluster.replica("n1"))).bindTo(bound);
+        cluster.replica("n1").propose(new Add(2)).join().orThrow();
+        cluster.replica("n1").propose(new Add(3)).join().orThrow();
+
+        assertThat(scrape())
+                .contains(
+                        "quorate_proposals_applied_total{app=\"a\",name=\"own\"} 2.0",
+                        "quorate_commit_duration_seconds_count{app=\"a\",name=\"own\"} 2",
+                        "quorate_has_leader{app=\"a\",name=\"own\"} 1.0",
+                        "quorate_has_leader{app=\"a\",name=\"other\"} 1.0");
+    }
+
+    @Test
+    void aReplacedBindingLeavesNoPeersBehindAndAddsNone() {
+        new ReplicaMeters(replica).bindTo(registry);
+        new ReplicaMeters(cluster.replica("n2")).bindTo(registry);
+        cluster.restart("n1");
+
+        assertThat(registry.get("quorate.peer.reachable").gauges())
+                .map(gauge -> gauge.getId().getTag("peer"))
+                .containsExactlyInAnyOrder("n1", "n3");
     }
 
     @Test
