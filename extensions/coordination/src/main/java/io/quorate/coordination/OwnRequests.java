@@ -1,8 +1,10 @@
 package io.quorate.coordination;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -10,21 +12,25 @@ import java.util.stream.Stream;
 
 /**
  * The waiting requests and the closing leases of one {@link Coordination} by lock, so that a later call can wait for their releases.
- * Thread-safe: each list is used only inside an atomic operation of the map.
+ * Thread-safe: each set is used only inside an atomic operation of the map.
  */
 final class OwnRequests {
-    private final Map<String, List<RenewedLease>> byLock = new ConcurrentHashMap<>();
+    private final Map<String, Set<RenewedLease>> byLock = new ConcurrentHashMap<>();
 
     /** Adds or removes a request, as it needs now. Call this after each change of {@link RenewedLease#mayOweRelease}. */
     void update(String lock, RenewedLease request) {
-        byLock.compute(lock, (same, old) -> {
-            List<RenewedLease> requests = old == null ? new ArrayList<>(2) : old;
+        byLock.compute(lock, (same, old) -> updated(old, request, request.mayOweRelease()));
+    }
+
+    /** Adds or removes one of a lock's requests. Null stands for no requests. */
+    static <R> Set<R> updated(Set<R> old, R request, boolean stays) {
+        Set<R> requests = old == null ? new LinkedHashSet<>(2) : old;
+        if (stays) {
+            requests.add(request);
+        } else {
             requests.remove(request);
-            if (request.mayOweRelease()) {
-                requests.add(request);
-            }
-            return requests.isEmpty() ? null : requests;
-        });
+        }
+        return requests.isEmpty() ? null : requests;
     }
 
     /** Returns a future that completes on the client's thread, once the cluster has the releases that the application has asked for. */
