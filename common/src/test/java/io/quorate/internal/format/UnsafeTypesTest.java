@@ -122,6 +122,27 @@ class UnsafeTypesTest {
                 .isEqualTo(new Known());
     }
 
+    @Test
+    void theAdviceForALostResultNamesTheLimitOfNesting() {
+        record Version(Version previous) {}
+        record History() implements Command<Nothing, Version> {
+            @Override
+            public Version apply(Nothing state, Context context) {
+                return null;
+            }
+        }
+        CommandFormat format = new Application<>(
+                        StateMachine.of(Nothing::new).command(1, History.class).value(2, Version.class))
+                .commands();
+        Version deep = null;
+        for (int i = 0; i < 600; i++) {
+            deep = new Version(deep);
+        }
+        byte[] bytes = format.encodeResult(new History(), deep);
+        assertThatThrownBy(() -> format.decodeResult(new History(), bytes))
+                .hasMessageContainingAll("was applied", "more than 500 levels");
+    }
+
     /** The first value decides the type after a restart. */
     @Test
     void aGroupInAFieldIsNeverReplaced() {
