@@ -8,6 +8,8 @@ import io.quorate.Quorate;
 import io.quorate.api.ConfigurationException;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -147,5 +149,17 @@ class SavedFormsTest extends ConfCase {
         save("half.conf", "#".repeat(ConfigurationText.MAX_BYTES / 2));
         assertRefused(file("include \"half\"\ninclude \"half\""), "larger than 1 MiB");
         assertRefused(file("a = " + "[".repeat(100_000)), "nested too deeply");
+    }
+
+    @Test
+    void aFileInAJarIsReadWithItsIncludes() throws IOException {
+        try (FileSystem jar = FileSystems.newFileSystem(directory.resolve("app.jar"), Map.of("create", "true"))) {
+            Files.writeString(jar.getPath("/common.conf"), "b = 2");
+            Path file = Files.writeString(jar.getPath("/app.conf"), "a = 1\ninclude \"common.conf\"");
+
+            assertThat(Quorate.read(file).root().unwrapped()).isEqualTo(Map.of("a", 1, "b", 2));
+            assertRefused(jar.getPath("/missing.conf"), "there is no such file");
+            assertRefused(Files.writeString(jar.getPath("/broken.conf"), "a = 1\nb = }"), "broken.conf: 2");
+        }
     }
 }
