@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  *
  * <p>A state in memory has one view at a time, so a member that is writing a snapshot misses the entry. So does one that loads a later
  * snapshot. The node that was asked then repeats the check, and all members postpone their scheduled snapshots until it has done so.
+ * The repetition follows as soon as the members say that they are ready for it, and otherwise after a timeout.
  * Any later check serves as a repetition, so that checks at several nodes do not keep taking the view from each other.
  */
 final class StateChecks {
@@ -45,6 +46,7 @@ final class StateChecks {
 
     private final NodeId self;
     private final StateComparison comparison;
+    private final MissingDigests reasons;
     private final PeerReports peers;
     private final Fitness fitness;
     private final SnapshotScheduler scheduler;
@@ -98,12 +100,14 @@ final class StateChecks {
     StateChecks(
             NodeId self,
             StateComparison comparison,
+            MissingDigests reasons,
             PeerReports peers,
             Fitness fitness,
             SnapshotScheduler scheduler,
             ApplierActivity applier) {
         this.self = self;
         this.comparison = comparison;
+        this.reasons = reasons;
         this.peers = peers;
         this.fitness = fitness;
         this.scheduler = scheduler;
@@ -148,7 +152,8 @@ final class StateChecks {
             lastEntry = now < end && !comparison.haveAllReported(lastEntry, members) ? lastEntry : 0;
         }
         boolean willRepeat = lastEntry > 0 && isMissed(lastEntry, members);
-        scheduler.postpone(willRepeat);
+        // At first, the reports do not show yet who has missed the entry.
+        scheduler.postpone(willRepeat || (lastEntry > 0 && now <= lastEntryAt + BRIEF_TICKS));
         owesDigest = willRepeat || lacksOwnDigest(members);
         for (int i = 0; i < requests.size(); i++) {
             advance(requests.get(i), members);
@@ -168,6 +173,11 @@ final class StateChecks {
                 && (scheduler.content().hasOpenView() || applier.isSaving());
     }
 
+    /** Returns the entry of the last check if this member could take part in its repetition now; otherwise 0. */
+    long repeatable() {
+        return scheduler.content().hasOpenView() ? 0 : lastEntry;
+    }
+
     /** Returns the first index whose digests are still needed. */
     long awaitedIndex() {
         long first = lastEntry > 0 ? lastEntry : Long.MAX_VALUE;
@@ -182,8 +192,11 @@ final class StateChecks {
         Optional<Long> complete = request.entries.stream()
                 .filter(entry -> comparison.haveAllReported(entry, members))
                 .findFirst();
+        Optional<String> failure = reasons.failureAt(request.entries);
         if (complete.isPresent()) {
             answer(request, complete.get(), members);
+        } else if (failure.isPresent()) {
+            request.result.completeExceptionally(new IllegalStateException(failure.get()));
         } else if (request.index == 0) {
             request.failIfUndecided();
         } else {
@@ -198,11 +211,20 @@ final class StateChecks {
             request.waitsSince = now;
         }
         boolean isLate = now >= request.waitsSince + TIMEOUT_TICKS;
-        if (isLate && hasTime && request.attempts < MAX_ATTEMPTS && isMissed(request.index, members)) {
+        boolean isDue = isLate || areReady(request.entries.get(request.entries.size() - 1), members);
+        if (isDue && hasTime && request.attempts < MAX_ATTEMPTS && isMissed(request.index, members)) {
             request.propose();
         } else if (isLate) {
             answer(request, request.index, members);
         }
+    }
+
+    /** True if no more digests will come for an entry, because the reachable members without one await its repetition. */
+    private boolean areReady(long index, Configuration members) {
+        List<Member> reachable = missing(index, members)
+                .filter(one -> one.id().equals(self) || peers.reaches(one))
+                .toList();
+        return !reachable.isEmpty() && reachable.stream().allMatch(one -> reasons.awaitsRepetition(one, index));
     }
 
     /** The exports of other members may delay one that runs, but must not prolong the wait for one that is down. */

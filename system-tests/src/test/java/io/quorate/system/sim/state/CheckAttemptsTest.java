@@ -2,10 +2,13 @@ package io.quorate.system.sim.state;
 
 import static io.quorate.testkit.sim.SimInternals.admin;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Quorate;
 import io.quorate.api.NodeId;
 import io.quorate.internal.admin.StateCheck;
+import io.quorate.internal.format.CopyLostException;
+import io.quorate.spi.plugin.Dialer.RefusedException;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
@@ -129,5 +132,54 @@ class CheckAttemptsTest {
         assertThatCheckSucceedsAt(leader);
 
         assertThat(states.values()).allMatch(state -> state.saves == 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aFailedSaveEndsTheCheckWithItsCause(boolean offersView, boolean asksThatMember) throws IOException {
+        start("raft", offersView, false);
+        String asked = asksThatMember ? follower : leader;
+        states.get(follower).failures.add(new IllegalStateException("anna's\nbalance" + "\u20ac".repeat(5_000)));
+        long began = cluster.nowMillis();
+
+        assertThatThrownBy(() -> admin(cluster, asked).check())
+                .isInstanceOf(RefusedException.class)
+                .hasNoCause()
+                .hasMessageContainingAll(follower + " could not save its state", "anna's?balance");
+
+        assertThat(cluster.nowMillis() - began).isLessThan(1_000);
+        assertThat(cluster.statuses()).doesNotContain("anna");
+        assertThat(cluster.names())
+                .map(node -> cluster.replicaStatus(node).orElseThrow().health().detail())
+                .noneMatch(detail -> detail.contains("anna") || detail.contains("differs"));
+        assertThatCheckSucceedsAt(asked);
+    }
+
+    @Test
+    void aLostCopyIsRepeatedAtOnce() throws IOException {
+        start("raft", true, false);
+        states.get(follower).failures.add(new CopyLostException());
+        long began = cluster.nowMillis();
+
+        assertThatCheckSucceedsAt(leader);
+
+        assertThat(cluster.nowMillis() - began).isLessThan(2_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"300, true", "300, false", "3000, true", "3000, false"})
+    void aCheckThatMeetsASnapshotIsRepeatedWhenThatEnds(long saveMillis, boolean asksThatMember) throws IOException {
+        start("omnipaxos", true, false);
+        checkRepeatedly(1);
+        states.get(follower).saveMillis = saveMillis;
+        var unused = cluster.snapshot(follower);
+        cluster.runFor(100);
+        states.values().forEach(state -> state.saves = 0);
+        long began = cluster.nowMillis();
+
+        assertThatCheckSucceedsAt(asksThatMember ? follower : leader);
+
+        assertThat(cluster.nowMillis() - began).isLessThan(2 * saveMillis + 1_500);
+        assertThat(states.get(leader).saves).isEqualTo(2);
     }
 }

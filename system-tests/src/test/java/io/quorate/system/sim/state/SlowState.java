@@ -10,6 +10,8 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 
 /** One node's counter, which stands for a large state: saving and loading it take virtual time. */
@@ -19,6 +21,10 @@ final class SlowState implements SnapshotFormat<SlowState.Count> {
     long saveMillis;
     long loadMillis;
     int saves;
+
+    /** The exceptions that the next saves throw. */
+    final Deque<RuntimeException> failures = new ArrayDeque<>();
+
     int openViews;
     int maxOpenViews;
     boolean hasLoadedBesideView;
@@ -48,6 +54,9 @@ final class SlowState implements SnapshotFormat<SlowState.Count> {
     private void write(long value, OutputStream out) throws IOException {
         saves++;
         SlowTask.spend(saveMillis * 1_000);
+        if (!failures.isEmpty()) {
+            throw failures.remove();
+        }
         new DataOutputStream(out).writeLong(value);
     }
 
