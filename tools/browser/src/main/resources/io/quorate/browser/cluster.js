@@ -29,7 +29,9 @@ function drawEach(parent, kind, items, draw) {
     child.dataset.name = item.name;
     draw(child, item);
   }
+  const losesFocus = [...old.values()].includes(document.activeElement);
   old.forEach(child => child.remove());
+  if (losesFocus) parent.firstElementChild.focus();
 }
 
 function onRing(nodes) {
@@ -102,7 +104,7 @@ export function drawCluster(parent, index, cluster) {
   drawEach(section.querySelector('.links'), 'link', links(nodes, cluster.cut), drawLink);
   drawEach(section.querySelector('.nodes'), 'node', nodes, drawNode);
   drawList(section.querySelector('.events'), cluster.events.map(event =>
-    element('li', event.action ? 'action' : '', element('span', '', seconds(event.millis)), ' ', event.text)));
+    element('li', event.kind.toLowerCase(), element('span', '', seconds(event.millis)), ' ', event.text)));
   drawList(section.querySelector('.phases'), cluster.phases.map(phase =>
     element('li', phase.ended ? '' : 'current', phase.name, ' ', element('span', '', phase.millis + ' ms'))));
 }

@@ -1,80 +1,129 @@
 // Connects the page to its run (LiveServer.java). The address of the page always repeats this run.
-import scenes from './scenes.js';
+import prepared from './scenes.js';
 import {describe, drawCluster, seconds} from './cluster.js';
 
-const STORY = ['agree', 'lost-follower', 'lost-leader', 'no-majority', 'quorum-loss', 'constrained'];
+const {scenes, story: STORY} = prepared;
 const HINT = 'Click a link to cut or heal it. Click a node to kill, pause or restart it. Every action applies to all clusters.';
-const AUTOPILOT_HINT = 'Click a voter (a leader or a follower) and kill it. After 5 s of silence, a standby gets its vote. Restart the node, and it becomes a standby.';
+const AUTOPILOT_HINT = 'Click a voter (a leader or a follower) and kill it. If a majority and a standby are left, the standby gets the vote after 5 s of silence. Restart the node, and it becomes a standby.';
+const DIFFERS = 'This run differs from the scene, so the scene’s text does not apply.';
 
 const $ = id => document.getElementById(id);
 const root = document.documentElement.classList;
-const say = text => $('message').textContent = text;
 const isFrozen = () => root.contains('frozen');
-const speed = () => isFrozen() ? 0 : $('speed').value;
+const sendSpeed = () => control('speed=' + (isFrozen() ? 0 : $('speed').value));
 
 let events; // The connection to the run.
 let requests; // Gives the name of the run, after all earlier requests. So actions keep their order.
 let view; // The newest view of the run.
+let inputs; // The inputs of the run (View.Inputs), once the server has accepted its address.
+let setup = new URLSearchParams('seed=1&nodes=5'); // The newest accepted script, so it never contains a mistake.
 let scene; // The name of the scene with which the run began, if any.
+let skipTo; // The time to which the run fast-forwards.
+let stopReason = '';
 
-/** Starts a new run. Parameters that the query lacks come from its scene. */
+/** Shows a notice until the next click or key. The reason why no run is playing always stays. */
+function say(notice) {
+  $('message').textContent = [stopReason, notice].filter(Boolean).join('\n');
+}
+
+/** Starts a new run. The browser's history keeps the present run and its time. */
 function start(query) {
-  const given = new URLSearchParams(query);
-  scene = Object.hasOwn(scenes, given.get('scene')) ? given.get('scene') : undefined;
-  view = undefined;
-  $('seed').value = given.get('seed') ?? 1;
-  $('autopilot').checked = new URLSearchParams(`${given}&${scenes[scene]?.query ?? ''}`).get('autopilot') === '1';
+  updateAddress(!root.contains('real'));
+  history.pushState(null, '', '?' + query);
+  load(setup.get('nodes'));
+}
+
+/** Plays the run in the page's address, which only the server checks. Gives notice of another number of nodes. */
+function load(nodesBefore) {
+  const given = new URLSearchParams(location.search);
+  scene = given.get('scene');
+  skipTo = Number(given.get('at'));
+  view = inputs = undefined;
+  $('menu').close();
   showFrozen(given.has('at'));
-  showScene(given.has('story') && STORY.includes(scene));
-  history.replaceState(null, '', '?' + query);
+  showStory(given.has('story'));
   stop('Starting the clusters …');
-  events = new EventSource(`events?speed=${speed()}&${given}&${scenes[scene]?.query ?? ''}`);
+  events = new EventSource('events' + location.search);
   const on = (name, handle) => events.addEventListener(name, event => handle(JSON.parse(event.data)));
-  requests = new Promise(resolve => on('start', ({run, real, title}) => {
-    document.title = 'Quorate live: ' + title;
-    root.toggle('real', real);
+  requests = new Promise(resolve => on('start', started => {
+    document.title = 'Quorate live: ' + started.title;
+    root.toggle('real', started.real);
     showFrozen(isFrozen());
-    $('mode').textContent = real ? 'real sockets and files,' : 'simulated,';
-    resolve(run);
+    $('mode').textContent = started.real ? 'real sockets and files,' : 'simulated,';
+    showInputs(started.inputs);
+    resolve(started.run);
   }));
-  on('view', show);
-  on('end', stop);
+  if ($('speed').value !== '100') sendSpeed();
+  on('view', next => {
+    if (!view) begin(next, nodesBefore);
+    show(next);
+  });
+  on('end', reason => {
+    if (!inputs) {
+      scene = null;
+      showStory(false); // The story has no button to start over.
+      showInputs();
+    }
+    stop(reason);
+  });
   events.onerror = () => stop('The server does not answer. Run ./quorate live again, and reload this page.');
 }
 
 function stop(reason) {
   events?.close();
   root.add('stopped');
-  say(reason);
+  stopReason = reason;
+  say('');
 }
 
 function control(query) {
-  if (events.readyState === EventSource.CLOSED) return;
+  const own = events;
+  const hasEnded = () => own.readyState === EventSource.CLOSED;
   requests = requests.then(async run => {
+    if (hasEnded()) return run;
     const answer = await fetch(`control?run=${run}&${query}`, {method: 'POST'});
-    if (!answer.ok) say(await answer.text());
+    if (!answer.ok && !hasEnded()) say(await answer.text());
     return run;
   });
 }
 
+function begin(first, nodesBefore) {
+  document.documentElement.dataset.clusters = first.clusters.length;
+  root.remove('stopped');
+  stopReason = '';
+  const nodes = setup.get('nodes');
+  const differs = nodesBefore && nodes !== nodesBefore && !root.contains('story');
+  say(differs && `This run needs ${nodes} nodes instead of ${nodesBefore}. The browser’s Back button returns to the previous run.`);
+}
+
 function show(next) {
-  const before = view;
+  sayRefusals(next);
   view = next;
-  if (!before) {
-    document.documentElement.dataset.clusters = view.clusters.length;
-    root.remove('stopped');
-    say('');
-  }
-  if (view.script !== before?.script) updateAddress();
+  if (view.inputs.script !== inputs.script) showInputs(view.inputs);
+  updateAddress();
   $('clock').textContent = seconds(view.millis);
   view.clusters.forEach((cluster, index) => drawCluster($('clusters'), index, cluster));
   drawChart($('throughput'), view.throughput);
   if (!root.contains('story')) drawChart($('latency'), view.latency);
 }
 
-function updateAddress() {
-  const parts = [root.contains('story') && 'story', scene && 'scene=' + scene, view?.script];
-  history.replaceState(null, '', '?' + parts.filter(Boolean).join('&'));
+/** Repeats each cluster's newest refusal as a notice, because the list of events may be out of sight. */
+function sayRefusals(next) {
+  const found = next.clusters.flatMap(({name, events: all}, index) => {
+    const seen = view?.clusters[index].events[0]?.number ?? 0;
+    const refusal = all.find(event => event.kind === 'REFUSAL' && event.number > seen);
+    return refusal ? [{name, ...refusal}] : [];
+  });
+  const names = text => new Intl.ListFormat('en-GB').format(found.filter(one => one.text === text).map(one => one.name));
+  const lines = new Set(found.map(({millis, text}) => `At ${seconds(millis)}, in ${names(text)}, ${text}`));
+  if (lines.size) say([...lines].join('\n'));
+}
+
+function updateAddress(withTime = isFrozen()) {
+  if (!inputs) return;
+  const time = withTime && 'at=' + Math.max(skipTo, view?.millis ?? 0);
+  const query = '?' + [root.contains('story') && 'story', scene && 'scene=' + scene, inputs.script, time].filter(Boolean).join('&');
+  if (query !== location.search) history.replaceState(null, '', query);
 }
 
 /** Only simulated time can freeze. */
@@ -83,12 +132,26 @@ function showFrozen(frozen) {
   $('freeze').textContent = isFrozen() ? 'Continue' : 'Freeze';
 }
 
-function showScene(asStory) {
-  root.toggle('story', asStory);
-  $('title').textContent = scenes[scene]?.title ?? '';
-  $('caption').textContent = scenes[scene]?.text ?? ($('autopilot').checked ? AUTOPILOT_HINT : HINT);
+/** Enters or leaves the story. If that hides the focused element, its counterpart gets the focus. */
+function showStory(shown) {
+  const losesFocus = document.activeElement.closest(shown ? '.not-story' : '.only-story');
+  root.toggle('story', shown);
+  if (losesFocus) $(shown ? 'next' : 'tell').focus();
+}
+
+/** Shows the inputs of a run, or none. A scene's title, text and button count only while the server confirms the scene. */
+function showInputs(next) {
+  const claim = scene && next.scene === scene ? scenes[scene] : undefined;
+  // Otherwise a shorter text would move the links away under the pointer.
+  $('caption').style.minHeight = inputs ? $('caption').getBoundingClientRect().height + 'px' : '';
+  inputs = next;
+  if (next) setup = new URLSearchParams(next.script);
+  $('seed').value = setup.get('seed');
+  $('autopilot').checked = setup.has('autopilot');
+  $('title').textContent = claim?.title ?? 'Your own run';
+  $('caption').textContent = claim?.text ?? (scene ? DIFFERS : setup.has('autopilot') ? AUTOPILOT_HINT : HINT);
   $('page').textContent = `${STORY.indexOf(scene) + 1} of ${STORY.length}`;
-  document.querySelectorAll('[data-scene]').forEach(one => one.setAttribute('aria-pressed', one.dataset.scene === scene));
+  document.querySelectorAll('[data-scene]').forEach(one => one.setAttribute('aria-pressed', !!claim && one.dataset.scene === scene));
 }
 
 function turnPage(by) {
@@ -113,32 +176,37 @@ function openMenu(name) {
   $('menu').showModal();
 }
 
-/** Copies the address. That of a frozen run leads to the same moment. */
 async function share() {
-  const address = location.href + (isFrozen() && view ? '&at=' + view.millis : '');
   try {
-    await navigator.clipboard.writeText(address);
-    const copied = say('Copied: ' + address);
-    setTimeout(() => $('message').textContent === copied && say(''), 4000);
+    await navigator.clipboard.writeText(location.href);
+    say('Copied: ' + location.href);
   } catch {
-    prompt('Copy this address:', address);
+    prompt('Copy this address:', location.href);
   }
+}
+
+function startOver(nodes) {
+  start(`seed=${$('seed').value}&nodes=${nodes}` + ($('autopilot').checked ? '&autopilot=1' : ''));
 }
 
 const BUTTONS = {
   share,
-  replay: () => start(location.search.slice(1)),
-  reset: () => start('seed=' + $('seed').value + ($('autopilot').checked ? '&autopilot=1' : '')),
+  replay() {
+    updateAddress(false);
+    load();
+  },
+  reset: () => startOver(setup.get('nodes')),
   tell: () => start('story&scene=' + STORY[0]),
   back: () => turnPage(-1),
   next: () => turnPage(1),
   leave() {
-    showScene(false);
+    showStory(false);
     updateAddress();
   },
   freeze() {
     showFrozen(!isFrozen());
-    control('speed=' + speed());
+    updateAddress();
+    sendSpeed();
   },
 };
 
@@ -154,12 +222,14 @@ function press(target) {
 }
 
 document.addEventListener('click', event => {
+  say('');
   const target = event.target.closest('button, [role=button]');
   if (target) press(target);
 });
 
 document.addEventListener('keydown', event => {
   if (event.ctrlKey || event.metaKey || event.altKey || event.repeat || event.target.closest('dialog[open]')) return;
+  say('');
   const key = event.key.toLowerCase();
   const presses = event.target.matches('[role=button]') && ['enter', ' '].includes(key);
   const handle = presses ? () => press(event.target) : KEYS[key] ?? (root.contains('story') && STORY_KEYS[key]);
@@ -169,12 +239,13 @@ document.addEventListener('keydown', event => {
   }
 });
 
-$('speed').onchange = () => control('speed=' + speed());
-$('autopilot').onchange = BUTTONS.reset;
+$('speed').onchange = sendSpeed;
+$('autopilot').onchange = () => startOver($('autopilot').checked ? 5 : setup.get('nodes'));
 $('seed').onchange = () => {
   const query = new URLSearchParams(location.search);
   query.set('seed', $('seed').value);
   start(query.toString());
 };
 addEventListener('pagehide', () => events.close());
-addEventListener('pageshow', BUTTONS.replay);
+addEventListener('pageshow', () => load());
+addEventListener('popstate', () => load());

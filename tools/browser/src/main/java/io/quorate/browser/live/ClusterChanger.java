@@ -27,6 +27,7 @@ final class ClusterChanger {
     private final InjectedFaults faults;
     private final ReplicaStatuses statuses;
     private final Consumer<String> events;
+    private final Consumer<String> refusals;
     /** The nodes that are or were voters, with the last time at which they were voters. */
     private final Map<String, Double> lastAsVoter = new TreeMap<>();
 
@@ -42,18 +43,18 @@ final class ClusterChanger {
 
     private record Request(Replica<Counter> leader, Change change) {}
 
-    ClusterChanger(Nodes nodes, InjectedFaults faults, Consumer<String> events) {
+    ClusterChanger(Nodes nodes, InjectedFaults faults, Consumer<String> events, Consumer<String> refusals) {
         this.nodes = nodes;
         this.faults = faults;
         this.statuses = new ReplicaStatuses(nodes);
         this.events = events;
+        this.refusals = refusals;
         this.highestNumber = nodes.names().size();
         nodes.names().forEach(name -> lastAsVoter.put(name, nodes.millis()));
     }
 
-    void switchProtocol(Protocols shown) {
-        latest = Optional.of(new Task(
-                leader -> leader.configuration().map(now -> now.withProtocol(shown.after(now.protocol())))));
+    void switchTo(String protocol) {
+        latest = Optional.of(new Task(leader -> leader.configuration().map(now -> now.withProtocol(protocol))));
     }
 
     void replaceVoter() {
@@ -165,7 +166,10 @@ final class ClusterChanger {
                             .ifPresent(this::ask));
             if (!ended && nodes.millis() - since > PATIENCE_MILLIS) {
                 request.ifPresent(open -> open.change.cancel());
-                end("the change has no result after " + PATIENCE_MILLIS / 1000 + " s; heal the cluster and try again");
+                end(
+                        refusals,
+                        "the change has no result after " + PATIENCE_MILLIS / 1000
+                                + " s; heal the cluster and try again");
             }
         }
 
@@ -177,15 +181,17 @@ final class ClusterChanger {
         private void checkResult(Request open) {
             CompletableFuture<Change.Result> result = open.change.result().toCompletableFuture();
             if (result.isDone()) {
-                end(inWords(result.join()));
+                end(result.join() instanceof Change.Result.Done ? events : refusals, inWords(result.join()));
             } else if (statuses.replicas().noneMatch(open.leader::equals)) {
-                end("the result of the change is unknown: "
-                        + open.leader.status().node() + " was killed; the next leader may complete the change");
+                end(
+                        refusals,
+                        "the result of the change is unknown: "
+                                + open.leader.status().node() + " was killed; the next leader may complete the change");
             }
         }
 
-        private void end(String outcome) {
-            events.accept(outcome);
+        private void end(Consumer<String> report, String outcome) {
+            report.accept(outcome);
             phases.end();
             ended = true;
         }

@@ -1,20 +1,19 @@
 package io.quorate.browser.live;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.quorate.browser.report.Assets;
 import io.quorate.testkit.sim.SimFailure;
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -38,8 +37,12 @@ public final class LiveServer implements AutoCloseable {
     private final Map<String, String> files;
     private final Protocols protocols;
     private final boolean real;
-    private final HttpServer server;
-    private final ExecutorService threads = Executors.newFixedThreadPool(4 * MAX_RUNS);
+    private final ServerSocket server;
+    private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
+    private final Thread acceptor = new Thread(this::acceptAll, "quorate-live");
+    /** A browser's idle connections also occupy a thread each. */
+    private final ExecutorService threads = Executors.newFixedThreadPool(8 * MAX_RUNS);
+
     private final Semaphore places = new Semaphore(MAX_RUNS);
     /** The runs by a random name, which only their pages know. */
     private final Map<String, Playback> runs = new ConcurrentHashMap<>();
@@ -76,64 +79,97 @@ public final class LiveServer implements AutoCloseable {
                 "/live.js", Assets.file("live.js"),
                 "/cluster.js", Assets.file("cluster.js"),
                 "/scenes.js", "export default " + Assets.json(Scene.all(protocols)));
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
-        server.createContext("/", this::handle);
-        server.setExecutor(threads);
-        server.start();
+        server = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
+        acceptor.start();
     }
 
     /** Returns the address of the page. */
     public URI address() {
-        return URI.create("http://localhost:" + server.getAddress().getPort() + "/");
+        return URI.create("http://localhost:" + server.getLocalPort() + "/");
     }
 
-    private void handle(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            String path = exchange.getRequestURI().getPath();
-            Query query = new Query(
-                    Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), ""));
-            if (files.containsKey(path)) {
-                String type = path.equals("/") ? "html" : path.endsWith(".css") ? "css" : "javascript";
-                answer(exchange, 200, type, files.get(path));
-            } else if (!isFromOwnPage(exchange)) {
-                answer(exchange, 403, "plain", "only the page at " + address() + " may use this server");
-            } else if (path.equals("/events")) {
-                stream(exchange, query);
-            } else if (path.equals("/control")) {
-                control(exchange, query);
-            } else {
-                answer(exchange, 404, "plain", "there is no such page; open " + address());
+    private void acceptAll() {
+        try {
+            while (true) {
+                Socket socket = server.accept();
+                connections.add(socket);
+                threads.execute(() -> serve(socket));
+            }
+        } catch (IOException e) {
+            if (!server.isClosed()) {
+                LOG.error("the page's server accepts no more connections; start it again: {}", e.toString());
             }
         }
     }
 
+    private void serve(Socket socket) {
+        try (socket) {
+            handle(Exchange.read(socket));
+        } catch (IOException e) {
+            // The page was closed, or the connection was never used.
+        } finally {
+            connections.remove(socket);
+        }
+    }
+
+    private void handle(Exchange exchange) throws IOException {
+        String path = exchange.path();
+        if (files.containsKey(path)) {
+            String type = path.equals("/") ? "html" : path.endsWith(".css") ? "css" : "javascript";
+            exchange.answer(200, type, files.get(path));
+        } else if (!isFromOwnPage(exchange)) {
+            exchange.answer(403, "plain", "only the page at " + address() + " may use this server");
+        } else if (path.equals("/events")) {
+            stream(exchange);
+        } else if (path.equals("/control")) {
+            control(exchange);
+        } else {
+            exchange.answer(404, "plain", "there is no such page; open " + address());
+        }
+    }
+
     /** False for requests of other web sites in the same browser, even if their names lead to this machine. */
-    private static boolean isFromOwnPage(HttpExchange exchange) {
-        String site = exchange.getRequestHeaders().getFirst("Sec-Fetch-Site");
-        String host = String.valueOf(exchange.getRequestHeaders().getFirst("Host"));
+    private static boolean isFromOwnPage(Exchange exchange) {
+        String site = exchange.headers().get("Sec-Fetch-Site");
+        String host = String.valueOf(exchange.headers().get("Host"));
         return LOCAL_HOST.matcher(host).matches()
                 && (site == null || site.equals("same-origin") || site.equals("none"));
     }
 
-    private void stream(HttpExchange exchange, Query query) throws IOException {
-        begin(exchange, 200, "event-stream");
+    private void stream(Exchange exchange) throws IOException {
+        exchange.answer(200, "event-stream", "");
         try {
-            play(exchange, new Playback(query, protocols, real));
+            play(exchange, new Playback(new Query(exchange.query()), protocols, real));
         } catch (IllegalArgumentException wrongAddress) {
-            send(exchange, "end", "This run is not possible: " + wrongAddress.getMessage());
+            send(
+                    exchange,
+                    "end",
+                    "This run is not possible: " + wrongAddress.getMessage()
+                            + ". Correct the address, or press Start over.");
         }
     }
 
-    private void play(HttpExchange exchange, Playback playback) throws IOException {
+    private void play(Exchange exchange, Playback playback) throws IOException {
         // A page that changes its scene may ask before its former run has ended.
         if (!Uninterruptibles.tryAcquireUninterruptibly(places, Duration.ofSeconds(real ? 15 : 2))) {
-            send(exchange, "end", MAX_RUNS + " pages are open already. Close one, and start over.");
+            send(exchange, "end", MAX_RUNS + " pages are open already. Close one, and reload this page.");
             return;
         }
         String name = UUID.randomUUID().toString();
         try {
             runs.put(name, playback);
-            send(exchange, "start", Map.of("run", name, "real", real, "title", Vocabulary.titles(protocols.names())));
+            send(
+                    exchange,
+                    "start",
+                    Map.of(
+                            "run",
+                            name,
+                            "real",
+                            real,
+                            "title",
+                            Vocabulary.titles(protocols.names()),
+                            "inputs",
+                            playback.inputs()));
             playback.play(view -> send(exchange, "view", view));
             send(
                     exchange,
@@ -148,46 +184,39 @@ public final class LiveServer implements AutoCloseable {
         }
     }
 
-    private void control(HttpExchange exchange, Query query) throws IOException {
+    private void control(Exchange exchange) throws IOException {
         try {
+            Query query = new Query(exchange.query());
             Optional.ofNullable(runs.get(query.text("run")))
                     .orElseThrow(() -> new IllegalArgumentException("This run has ended. Start over."))
                     .control(query);
-            answer(exchange, 200, "plain", "");
+            exchange.answer(200, "plain", "");
         } catch (IllegalArgumentException e) {
-            answer(exchange, 400, "plain", e.getMessage());
+            exchange.answer(400, "plain", e.getMessage());
         }
     }
 
-    private static void answer(HttpExchange exchange, int status, String type, String text) throws IOException {
-        begin(exchange, status, type);
-        write(exchange, text);
-    }
-
-    private static void begin(HttpExchange exchange, int status, String type) throws IOException {
-        exchange.getResponseHeaders().set("Content-Type", "text/" + type + "; charset=utf-8");
-        exchange.getResponseHeaders().set("Cache-Control", "no-store");
-        exchange.getResponseHeaders()
-                .set("Content-Security-Policy", "default-src 'self'; img-src data:; frame-ancestors 'none'");
-        exchange.sendResponseHeaders(status, 0);
-    }
-
-    private static void send(HttpExchange exchange, String event, Object data) throws IOException {
-        write(exchange, "event: " + event + "\ndata: " + Assets.json(data) + "\n\n");
-    }
-
-    private static void write(HttpExchange exchange, String text) throws IOException {
-        exchange.getResponseBody().write(text.getBytes(StandardCharsets.UTF_8));
-        exchange.getResponseBody().flush();
+    private static void send(Exchange exchange, String event, Object data) throws IOException {
+        exchange.write("event: " + event + "\ndata: " + Assets.json(data) + "\n\n");
     }
 
     /** Closes all connections, and waits until their runs have deleted their directories. */
     @Override
     public void close() {
-        server.stop(0);
+        closeQuietly(server);
+        Uninterruptibles.joinUninterruptibly(acceptor);
+        connections.forEach(LiveServer::closeQuietly);
         threads.shutdown();
         if (!Uninterruptibles.awaitTerminationUninterruptibly(threads, Duration.ofSeconds(30))) {
             LOG.error("a run has not ended; delete quorate-live* in {}", System.getProperty("java.io.tmpdir"));
+        }
+    }
+
+    private static void closeQuietly(Closeable socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            // The socket is unusable in any case.
         }
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.browser.live;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +15,7 @@ final class Playback {
 
     private static final int FASTEST = 2_000;
     private static final int ROUNDS_PER_VIEW = 2;
+    private static final List<String> PARAMETERS = List.of("seed", "nodes", "autopilot", "do", "at", "scene", "story");
 
     private final Script script;
     private final Protocols protocols;
@@ -25,7 +27,7 @@ final class Playback {
     /** The number of actions in the address and from the page. */
     private int accepted;
 
-    private volatile int speed = NORMAL;
+    private volatile int speed;
 
     /** Receives the views. Fails when the page is closed. */
     interface Page {
@@ -33,12 +35,19 @@ final class Playback {
     }
 
     Playback(Query query, Protocols protocols, boolean real) {
-        this.script = Script.of(query);
+        query.allowOnly(PARAMETERS);
+        this.script = Script.of(Scene.complete(query));
         this.protocols = protocols;
         this.real = real;
-        this.skipTo = real ? 0 : query.number("at", 0, 0, Script.MAX_MILLIS);
+        long at = query.number("at", 0, 0, Script.MAX_MILLIS);
+        this.skipTo = real ? 0 : at;
+        this.speed = query.has("at") && !real ? 0 : NORMAL;
         this.accepted = script.actions().size();
-        control(query);
+    }
+
+    /** Returns the inputs with which the run begins. */
+    View.Inputs inputs() {
+        return View.Inputs.of(script);
     }
 
     /** Takes a speed or an action from the page. Any thread may call this. */

@@ -84,7 +84,7 @@ final class Run implements AutoCloseable {
     View view() {
         return new View(
                 millis,
-                script.toString(),
+                View.Inputs.of(script),
                 sides.stream().map(Side::view).toList(),
                 chart("Throughput: commands per second", false, Clients.Sample::perSecond),
                 chart("Latency: longest wait, in ms", true, Clients.Sample::longestMillis));

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,28 +26,28 @@ enum Scene {
     LOST_LEADER(
             "The leader fails",
             "do=4000:kill-leader",
-            "Now there are five nodes. The process of the leader ends. The others see its connections close, so clients hardly wait.",
+            "Now there are five nodes. After 4 s, the leader's process ends, and the others see its connections close.",
             Map.of("omnipaxos", Outcome.ELECTION, "raft", Outcome.ELECTION, "toy", Outcome.FIXED_LEADER)),
     NO_MAJORITY(
             "No majority, no decisions",
             "do=4000:kill:n3,4000:kill:n4,4000:kill:n5,9000:repair",
-            "Three of five nodes fail, and the other two cannot decide alone. The service continues when a"
+            "After 4 s, three of five nodes fail, and the other two cannot decide alone. The service continues when a"
                     + " majority is back.",
             Map.of()),
     QUORUM_LOSS(
             "The leader loses its majority",
             "do=4000:hub:n2",
-            "All nodes run, but only the links of n2 still work.",
+            "All five nodes run, but after 4 s only the links of n2 still work.",
             Map.of("omnipaxos", Outcome.HUB_LEADS, "raft", Outcome.HUB_LEADS, "toy", Outcome.FIXED_LEADER)),
     CONSTRAINED(
             "Only one node still reaches a majority",
             "do=4000:cut:n1:n2,4400:hub:n2",
-            "Only n2 reaches a majority, but it has missed some commands.",
+            "After 4.4 s, only n2 reaches a majority, but it has missed some commands.",
             Map.of("omnipaxos", Outcome.HUB_CATCHES_UP, "raft", Outcome.HUB_LAGS, "toy", Outcome.FIXED_LEADER)),
     CHAINED(
             "Three nodes in a chain",
             "nodes=3&do=4000:cut:n1:n2",
-            "n2 no longer hears the leader, but n3 hears both.",
+            "After 4 s, n2 no longer hears n1, but n3 hears both.",
             Map.of("omnipaxos", Outcome.LEADER_STAYS, "raft", Outcome.LEADER_STAYS, "toy", Outcome.LEADER_STAYS)),
     TAKEOVER(
             "A standby takes over",
@@ -55,9 +56,12 @@ enum Scene {
                     + " been silent for 5 s, one of them gets its vote. Restart n3, and it soon becomes a standby.",
             Map.of());
 
+    private static final List<Scene> STORY =
+            List.of(AGREE, LOST_FOLLOWER, LOST_LEADER, NO_MAJORITY, QUORUM_LOSS, CONSTRAINED);
+
     /** What happens in a scene under a protocol. */
     private enum Outcome {
-        ELECTION("the others elect a new leader after a moment"),
+        ELECTION("the others elect a new leader, and clients hardly wait"),
         FIXED_LEADER("only n1 may lead, so the service stops"),
         HUB_LEADS("n2 takes over"),
         HUB_CATCHES_UP("n2 is elected and catches up"),
@@ -96,11 +100,44 @@ enum Scene {
                         .collect(Collectors.joining());
     }
 
-    /** Returns all scenes for the page, by their names in addresses. */
-    static Map<String, Map<String, String>> all(Protocols shown) {
+    /** Returns the scene that has exactly these nodes and actions. Its text holds for any seed, but for no other script. */
+    static Optional<Scene> describing(Script run) {
         return Stream.of(values())
-                .collect(Collectors.toMap(
-                        scene -> scene.name().toLowerCase(Locale.ROOT).replace('_', '-'),
-                        scene -> Map.of("title", scene.title, "query", scene.query, "text", scene.text(shown))));
+                .filter(scene -> run.equals(Script.of(new Query(scene.query + "&seed=" + run.seed()))))
+                .findFirst();
+    }
+
+    /** Checks the parameters {@code scene} and {@code story}, and adds the scene's parameters that an address lacks. */
+    static Query complete(Query address) {
+        String name = address.text("scene");
+        Optional<Scene> scene =
+                Stream.of(values()).filter(one -> one.toString().equals(name)).findFirst();
+        if (address.has("scene") && scene.isEmpty()) {
+            throw new IllegalArgumentException("'" + name + "' is not a scene; use one of " + List.of(values()));
+        }
+        if (!address.text("story").isEmpty()) {
+            throw new IllegalArgumentException("story takes no value");
+        }
+        if (address.has("story") && scene.filter(STORY::contains).isEmpty()) {
+            throw new IllegalArgumentException("story needs one of the scenes " + STORY);
+        }
+        return address.withDefaults(scene.map(one -> one.query).orElse(""));
+    }
+
+    /** Returns the texts of all scenes by their names, and the names of the story's scenes. */
+    static Map<String, Object> all(Protocols shown) {
+        return Map.of(
+                "scenes",
+                Stream.of(values())
+                        .collect(Collectors.toMap(
+                                Scene::toString, scene -> Map.of("title", scene.title, "text", scene.text(shown)))),
+                "story",
+                STORY.stream().map(Scene::toString).toList());
+    }
+
+    /** Returns the name in addresses. */
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

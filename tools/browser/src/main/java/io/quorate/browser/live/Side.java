@@ -4,6 +4,7 @@ import io.quorate.api.Change;
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaStatus;
+import io.quorate.browser.live.View.Event.Kind;
 import io.quorate.browser.nodes.Nodes;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -16,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** One of the clusters, with its clients, its faults and its events. */
 final class Side {
-    private static final int EVENTS = 12;
+    private static final int EVENTS = 100;
     private static final long START_MILLIS = 60_000;
     /** The first election can still replace a leader that already serves clients. It is over after this time. */
     private static final long SETTLE_MILLIS = 1_000;
@@ -40,6 +41,9 @@ final class Side {
     /** The reason why the protocol has not given the leadership to the first leader. */
     private Optional<String> transferRefusal = Optional.empty();
 
+    /** The target of the latest switch, even of a failed one. So the next switch gives each cluster a different protocol. */
+    private String wantedProtocol;
+
     private String protocol;
     private long epoch;
     private long millis;
@@ -47,15 +51,14 @@ final class Side {
     Side(String protocol, Protocols shown, Nodes nodes, boolean hasAutopilot) {
         this.shown = shown;
         this.firstProtocol = protocol;
+        this.wantedProtocol = protocol;
         this.protocol = protocol;
         this.nodes = nodes;
         clients = new Clients(nodes);
         statuses = new ReplicaStatuses(nodes);
         faults = new InjectedFaults(nodes);
-        changer = new ClusterChanger(nodes, faults, text -> note(text, false));
-        autopilot = hasAutopilot
-                ? Optional.of(new AutopilotWatch(nodes, faults, text -> note(text, false)))
-                : Optional.empty();
+        changer = new ClusterChanger(nodes, faults, this::note, text -> note(text, Kind.REFUSAL));
+        autopilot = hasAutopilot ? Optional.of(new AutopilotWatch(nodes, faults, this::note)) : Optional.empty();
     }
 
     private static String title(String protocol) {
@@ -74,7 +77,7 @@ final class Side {
             awaitFirstLeader(deadline);
             nodes.waitFor(SETTLE_MILLIS);
         } while (!followsFirstLeader());
-        transferRefusal.ifPresent(reason -> note(FIRST_LEADER + " cannot be made the leader: " + reason, false));
+        transferRefusal.ifPresent(reason -> note(FIRST_LEADER + " cannot be made the leader: " + reason));
     }
 
     /** Any leader will do if the protocol refuses to transfer the leadership. */
@@ -110,8 +113,12 @@ final class Side {
     }
 
     void refuse(Action action, String reason) {
-        note(action.inWords(), true);
-        note("nothing happens: " + reason, false);
+        note(action.inWords(), Kind.ACTION);
+        nothingHappens(reason);
+    }
+
+    private void nothingHappens(String reason) {
+        note("nothing happens: " + reason, Kind.REFUSAL);
     }
 
     void perform(Action action) {
@@ -119,7 +126,7 @@ final class Side {
             refuse(action, "this cluster has the nodes " + String.join(", ", nodes.names()));
             return;
         }
-        note(action.inWords(), true);
+        note(action.inWords(), Kind.ACTION);
         switch (action.kind()) {
             case REPLACE -> replaceVoter();
             case SWITCH -> switchProtocol();
@@ -127,19 +134,19 @@ final class Side {
                 statuses.leader()
                         .ifPresentOrElse(
                                 leader -> faults.perform(new Action(Action.Kind.KILL, List.of(leader))),
-                                () -> note("nothing happens: no node leads", false));
+                                () -> nothingHappens("no node leads"));
             default -> faults.perform(action);
         }
         if (action.isChange()
                 && isChanging()
                 && statuses.leader().filter(faults::isActive).isEmpty()) {
-            note("the change waits for a leader", false);
+            note("the change waits for a leader");
         }
     }
 
     private void replaceVoter() {
         if (autopilot.isPresent()) {
-            note("nothing happens: the autopilot chooses the voters; kill one, and a standby replaces it", false);
+            nothingHappens("the autopilot chooses the voters; kill one, and a standby replaces it");
         } else {
             changer.replaceVoter();
         }
@@ -147,9 +154,10 @@ final class Side {
 
     private void switchProtocol() {
         if (shown.names().size() == 1) {
-            note("nothing happens: there is no other protocol; start with a second --protocol", false);
+            nothingHappens("there is no other protocol; start with a second --protocol");
         } else {
-            changer.switchProtocol(shown);
+            wantedProtocol = shown.after(wantedProtocol);
+            changer.switchTo(wantedProtocol);
         }
     }
 
@@ -165,7 +173,7 @@ final class Side {
         clients.send();
         nodeViews().forEach(this::noteRole);
         if (clients.service().available() != wasAvailable) {
-            note(wasAvailable ? "clients get no answers" : "clients get answers again", false);
+            note(wasAvailable ? "clients get no answers" : "clients get answers again");
         }
         statuses.configuration().filter(now -> now.epoch() > epoch).ifPresent(this::noteEpoch);
         autopilot.ifPresent(AutopilotWatch::step);
@@ -174,7 +182,7 @@ final class Side {
     private void noteEpoch(Configuration now) {
         epoch = now.epoch();
         protocol = now.protocol();
-        note("epoch " + epoch + " begins, with " + title(protocol), false);
+        note("epoch " + epoch + " begins, with " + title(protocol));
     }
 
     private void noteRole(View.Node node) {
@@ -189,12 +197,16 @@ final class Side {
                 case "waiting" -> "waits to take part";
                 default -> "is " + node.role();
             };
-            note(node.name() + " " + news, false);
+            note(node.name() + " " + news);
         }
     }
 
-    private void note(String text, boolean isAction) {
-        events.addFirst(new View.Event(millis, text, isAction));
+    private void note(String text) {
+        note(text, Kind.OBSERVATION);
+    }
+
+    private void note(String text, Kind kind) {
+        events.addFirst(new View.Event(events.isEmpty() ? 1 : events.getFirst().number() + 1, millis, text, kind));
         if (events.size() > EVENTS) {
             events.removeLast();
         }

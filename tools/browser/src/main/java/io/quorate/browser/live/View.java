@@ -8,9 +8,22 @@ import java.util.List;
  * Everything that the page shows at one moment.
  *
  * @param millis the time since the start of the run
- * @param script the query of the address that repeats the run
  */
-record View(long millis, String script, List<Cluster> clusters, Chart throughput, Chart latency) {
+record View(long millis, Inputs inputs, List<Cluster> clusters, Chart throughput, Chart latency) {
+    /**
+     * The inputs of the run so far.
+     *
+     * @param script the query of the address that repeats the run
+     * @param scene the name of the scene whose text describes this run; empty if there is none
+     */
+    record Inputs(String script, String scene) {
+        static Inputs of(Script script) {
+            return new Inputs(
+                    script.toString(),
+                    Scene.describing(script).map(Scene::toString).orElse(""));
+        }
+    }
+
     /**
      * One cluster.
      *
@@ -62,6 +75,17 @@ record View(long millis, String script, List<Cluster> clusters, Chart throughput
     /** A phase of a change, and its duration so far. */
     record Phase(String name, long millis, boolean ended) {}
 
-    /** An action of the user, or an observation. */
-    record Event(long millis, String text, boolean action) {}
+    /**
+     * One line of a cluster's history.
+     *
+     * @param number its position in that history, from 1
+     */
+    record Event(int number, long millis, String text, Kind kind) {
+        enum Kind {
+            ACTION,
+            OBSERVATION,
+            /** The reason why an action had no effect, or may have had none. */
+            REFUSAL
+        }
+    }
 }

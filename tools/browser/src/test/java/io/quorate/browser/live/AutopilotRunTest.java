@@ -30,7 +30,7 @@ class AutopilotRunTest {
             assertThat(events(cluster)).contains("n4 takes over the vote of n1");
             assertThat(cluster.autopilot()).containsExactly(AT_REST);
         });
-        assertThat(at(Runs.simulated(run.view().script()), 10_000)).isEqualTo(clusters);
+        assertThat(at(Runs.simulated(run.view().inputs().script()), 10_000)).isEqualTo(clusters);
     }
 
     @Test

@@ -33,13 +33,16 @@ class LiveServerTest {
 
     /** Asks for a run. Returns the first line of the answer with a prefix, and keeps the connection. */
     private String ask(String headers, String prefix) throws IOException {
+        return ask("/events?at=0&nodes=3", headers, prefix);
+    }
+
+    private String ask(String target, String headers, String prefix) throws IOException {
         Socket socket =
                 new Socket(InetAddress.getLoopbackAddress(), server.address().getPort());
         sockets.add(socket);
         socket.setSoTimeout(60_000);
         socket.getOutputStream()
-                .write(("GET /events?speed=0&nodes=3 HTTP/1.0\r\n" + headers + "\r\n\r\n")
-                        .getBytes(StandardCharsets.UTF_8));
+                .write(("GET " + target + " HTTP/1.0\r\n" + headers + "\r\n\r\n").getBytes(StandardCharsets.UTF_8));
         return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
                 .lines()
                 .filter(line -> line.startsWith(prefix))
@@ -51,6 +54,13 @@ class LiveServerTest {
     void otherSitesCannotStartARun() throws IOException {
         assertThat(ask("Host: localhost.example.org", "HTTP")).contains("403");
         assertThat(ask("Host: localhost\r\nSec-Fetch-Site: cross-site", "HTTP")).contains("403");
+    }
+
+    @Test
+    void aMalformedAddressGetsThePageAndAnExplanation() throws IOException {
+        assertThat(ask("/?nodes=%zz|", "Host: localhost", "HTTP")).contains("200");
+        assertThat(ask("/events?nodes=%zz|", "Host: localhost", "data")).contains("nodes must be a number", "%zz|");
+        assertThat(ask("/%zz", "Host: localhost", "there is")).endsWith("open " + server.address());
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.browser.report.Chart;
 import io.quorate.browser.report.Report;
 import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,12 +22,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
 /** Uses the pages in a real browser. */
 @Tag("process")
 @Tag("search")
 class PageTest {
+    private static final String DIFFERS = "This run differs from the scene[^|]*";
+
     private static Browser browser;
     private LiveServer server;
 
@@ -91,10 +96,10 @@ class PageTest {
         browser.shows("#menu-title", "Node n2 .*");
         browser.press(Keys.ENTER);
         browser.shows(".down .name", "n2\\|n2");
-        assertThat(browser.address()).endsWith("?seed=7&nodes=5&do=500:kill:n2");
+        assertThat(browser.address()).endsWith("?seed=7&nodes=5&do=500:kill:n2&at=500");
 
         String nodes = browser.texts(".node");
-        browser.open(browser.address() + "&at=500");
+        browser.open(browser.address());
         browser.shows(".node", Pattern.quote(nodes));
     }
 
@@ -204,6 +209,147 @@ class PageTest {
     void aWrongAddressIsExplained() {
         open("do=0:<b>");
         browser.shows("#message", "This run is not possible: '<b>' is no action.*");
+    }
+
+    /** Runs a test at the widths of a small laptop, a tablet and a phone. */
+    @Retention(RetentionPolicy.RUNTIME)
+    @ParameterizedTest
+    @ValueSource(ints = {1024, 800, 375})
+    private @interface AtEachWidth {}
+
+    private void open(int width, String query) {
+        browser.window(width, 800, "light");
+        open(query);
+    }
+
+    private static void addressEndsWith(String end) {
+        browser.until(() -> assertThat(browser.address()).endsWith(end));
+    }
+
+    /** Returns the places of the matching elements on the page. */
+    private static Object places(String selector) {
+        return browser.evaluate("[...document.querySelectorAll('" + selector + "')]"
+                + ".map(one => one.getBoundingClientRect()).map(box => [box.x, box.y + scrollY].map(Math.round))");
+    }
+
+    @AtEachWidth
+    void aSceneWithOtherNodesClaimsNothing(int width) {
+        open(width, "scene=constrained&nodes=3&at=0");
+        browser.shows(".cluster:first-child .name", "n1.n2.n3");
+        browser.shows("#caption", DIFFERS);
+        browser.shows("[aria-pressed=true]", "");
+    }
+
+    @AtEachWidth
+    void anActionEndsTheClaimOfASceneAndMovesNoLink(int width) {
+        open(width, "scene=constrained&at=0");
+        browser.find(".node");
+        browser.shows("#caption", ".*clients must wait.*");
+        browser.shows("[aria-pressed=true]", "Constrained election");
+        Object before = places("button, .cluster svg");
+        browser.click("[data-action=repair]");
+        browser.shows("#caption", DIFFERS);
+        browser.shows("[aria-pressed=true]", "");
+        assertThat(places("button, .cluster svg")).isEqualTo(before);
+
+        open("story&scene=constrained&at=0");
+        browser.shows("#title", Scene.CONSTRAINED.title);
+        browser.press("h");
+        browser.shows("#title, #page, #caption", "Your own run.6 of 6." + DIFFERS);
+    }
+
+    @AtEachWidth
+    void theNumberOfNodesNeverChangesInSilence(int width) {
+        open(width, "seed=7&nodes=3&do=0:kill:n2");
+        browser.find(".node.down");
+        browser.click("#reset");
+        addressEndsWith("?seed=7&nodes=3");
+        browser.click("[data-scene=quorum-loss]");
+        browser.shows("#message", "This run needs 5 nodes instead of 3.*");
+        browser.click("[data-scene=chained]");
+        browser.shows("#message", "This run needs 3 nodes instead of 5.*");
+        browser.click("#autopilot");
+        browser.shows("#message", "This run needs 5 nodes instead of 3.*");
+    }
+
+    @AtEachWidth
+    void backReturnsToTheEarlierRun(int width) {
+        open(width, "nodes=3&at=200");
+        browser.shows("#clock", "0.2 s");
+        browser.click("[data-action='cut:n1:n2']");
+        browser.find(".link.cut");
+        for (String button : List.of("[data-scene=chained]", "#reset", "#tell")) {
+            browser.click(button);
+            browser.until(() -> assertThat(browser.address()).doesNotContain("200:cut"));
+            browser.find(":root:not(.stopped)");
+            browser.evaluate("history.back()");
+            addressEndsWith("?seed=1&nodes=3&do=200:cut:n1:n2&at=200");
+            browser.shows(":root:not(.stopped) :is(#clock, .link.cut title)", "0.2 s(.Heal [^|]* n1 and n2){2}");
+        }
+    }
+
+    @AtEachWidth
+    void theAddressOfAFrozenRunKeepsItsTime(int width) {
+        open(width, "nodes=3&at=1150");
+        browser.shows("#clock", "1.1 s");
+        browser.open(browser.address());
+        browser.shows("#clock, #freeze", "1.1 s.Continue");
+        browser.click("#freeze");
+        addressEndsWith("?seed=1&nodes=3");
+        browser.click("#freeze");
+        browser.until(() -> assertThat(browser.address()).contains("&at="));
+        browser.click("#replay");
+        addressEndsWith("?seed=1&nodes=3");
+        browser.shows("#freeze", "Freeze");
+    }
+
+    @AtEachWidth
+    void aMistakeInTheAddressIsNamedAndStartOverWorks(int width) {
+        Map.of(
+                        "node=3", "'node' is not a parameter",
+                        "story&scene=<i>quorumloss</i>", "'<i>quorumloss</i>' is not a scene",
+                        "nodes=%zz", "not '%zz'",
+                        "seed=-1", "not '-1'")
+                .forEach((query, mistake) -> {
+                    open(width, query);
+                    browser.shows("#message", ".*" + mistake + ".*Start over.*");
+                    browser.click("#reset");
+                    addressEndsWith("?seed=1&nodes=5");
+                });
+    }
+
+    @AtEachWidth
+    void allEventsCanBeReadAndARefusalIsSeen(int width) {
+        open(width, "do=0:replace,1500:replace,3000:replace,3000:switch&at=3000");
+        browser.shows("#clock", "3.0 s");
+        browser.shows("#message", "At 3.0 s, in OmniPaxos and Raft, nothing happens: a change is still under way.*");
+        assertThat(browser.texts(".cluster:first-child .events")).contains("0.0 s replace a voter");
+        browser.evaluate("document.querySelector('.events').focus()");
+        browser.press(Keys.END);
+        browser.until(() -> assertThat(browser.evaluate("""
+                        (list => list.lastChild.getBoundingClientRect().bottom - list.getBoundingClientRect().bottom < 1)
+                            (document.querySelector('.events'))""")).isEqualTo(true));
+    }
+
+    @AtEachWidth
+    void theButtonsAndTheFocusStay(int width) {
+        open(width, "nodes=3&at=0");
+        browser.shows("#clock", "0.0 s");
+        Object before = places("button");
+        browser.click("#freeze");
+        browser.shows("#freeze", "Freeze");
+        assertThat(places("button")).isEqualTo(before);
+        browser.evaluate("document.getElementById('tell').focus()");
+        browser.press(Keys.ENTER);
+        browser.shows("#page", "1 of 6");
+        before = places(".only-story button");
+        for (int page = 2; page <= 6; page++) {
+            browser.press(Keys.ENTER);
+            browser.shows("#page", page + " of 6");
+            assertThat(places(".only-story button")).isEqualTo(before);
+        }
+        browser.press(Keys.ESCAPE);
+        assertThat(browser.evaluate("document.activeElement.id")).isEqualTo("tell");
     }
 
     @Test

@@ -46,11 +46,11 @@ class RunTest {
         }
         run.perform(Action.parse("repair"));
         assertThat(at(run, run.millis() + 8_000))
-                .as(run.view().script())
+                .as(run.view().inputs().script())
                 .allMatch(cluster -> cluster.service().available())
                 .allMatch(cluster -> withRole(cluster, "follower").size() == 4, "has five voters");
 
-        Run again = simulated(run.view().script());
+        Run again = simulated(run.view().inputs().script());
         at(again, run.millis());
         assertThat(again.view()).isEqualTo(run.view());
     }
@@ -152,6 +152,13 @@ class RunTest {
     }
 
     @Test
+    void aSwitchThatFailsInOneClusterDoesNotMakeTheClustersAlikeForGood() {
+        Run run = simulated(Scene.CONSTRAINED.query + ",7000:switch,23000:repair,27000:switch");
+        assertThat(at(run, 26_000)).extracting(View.Cluster::name).containsExactly("Raft (was OmniPaxos)", "Raft");
+        assertThat(at(run, 30_000)).extracting(View.Cluster::name).containsExactly("OmniPaxos", "Raft");
+    }
+
+    @Test
     void aPausedNodeStandsStillUntilItIsResumed() {
         Run run = simulated("do=0:pause:n2,2000:resume:n2");
         assertThat(at(run, 1_950)).allMatch(cluster -> cluster.nodes().get(1).last() < 10);
@@ -165,9 +172,22 @@ class RunTest {
             do=5:kill       | needs one node
             do=kill:n1      | the time of 'kill:n1' must be a number
             nodes=500       | nodes must be a number from 3 to 5, not '500'
+            nodes=%zz       | nodes must be a number from 3 to 5, not '%zz'
+            nodes=3%26at=1  | not '3&at=1'
+            nodes           | nodes must be a number from 3 to 5, not ''
+            seed=           | seed must be a number
+            at=soon         | at must be a number
+            node=3          | 'node' is not a parameter; use one of [seed, nodes,
+            Nodes=3         | 'Nodes' is not a parameter
+            action=repair   | 'action' is not a parameter
+            nodes=3&nodes=4 | 'nodes' is given twice
+            scene=chain     | 'chain' is not a scene; use one of [agree, lost-follower,
+            story           | story needs one of the scenes [agree,
+            story&scene=chained | story needs one of the scenes
+            story=0&scene=agree | story takes no value
             """)
     void aWrongAddressIsExplained(String query, String message) {
-        assertThatThrownBy(() -> simulated(query))
+        assertThatThrownBy(() -> new Playback(new Query(query), Protocols.DEFAULT, false))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
     }

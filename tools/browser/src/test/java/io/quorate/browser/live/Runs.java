@@ -9,11 +9,11 @@ final class Runs {
     private Runs() {}
 
     static Run simulated(String query) {
-        return new Run(Script.of(new Query(query)), Protocols.DEFAULT, false);
+        return new Run(Script.of(Scene.complete(new Query(query))), Protocols.DEFAULT, false);
     }
 
     static Run simulated(String query, String... protocols) {
-        return new Run(Script.of(new Query(query)), new Protocols(List.of(protocols)), false);
+        return new Run(Script.of(Scene.complete(new Query(query))), new Protocols(List.of(protocols)), false);
     }
 
     /** Plays a run up to a time, and returns its clusters in the order of their protocols. */

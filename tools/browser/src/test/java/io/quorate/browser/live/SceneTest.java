@@ -6,6 +6,7 @@ import static io.quorate.browser.live.Runs.withRole;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,29 @@ class SceneTest {
                             .hasSize(3)
                             .allMatch(node -> node.decided() > cluster.service().answered());
                 }));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aTextHoldsOnlyForTheNodesAndActionsOfItsScene(Scene scene) {
+        Script own = script("seed=9&scene=" + scene);
+        for (int nodes = 3; nodes <= 5; nodes++) {
+            for (int autopilot = 0; autopilot <= 1; autopilot++) {
+                Script run = script("scene=" + scene + "&nodes=" + nodes + "&autopilot=" + autopilot);
+                assertThat(Scene.describing(run).equals(Optional.of(scene)))
+                        .as("%s", run)
+                        .isEqualTo(nodes == own.nodes() && run.autopilot() == own.autopilot());
+            }
+        }
+        assertThat(Scene.describing(script(own.toString()))).contains(scene);
+        for (Action.Kind kind : Action.Kind.values()) {
+            Action action = new Action(kind, List.of("n1", "n2").subList(0, kind.nodes));
+            assertThat(Scene.describing(own.with(4_000, action))).isNotEqualTo(Optional.of(scene));
+        }
+    }
+
+    private static Script script(String address) {
+        return Script.of(Scene.complete(new Query(address)));
     }
 
     @Test
@@ -76,6 +100,7 @@ class SceneTest {
         View.Cluster toy = at(Runs.simulated(scene.query, "toy"), 13_000).get(0);
         if (scene.text(new Protocols(List.of("toy"))).contains("the service stops")) {
             assertThat(toy.service().outageMillis()).isGreaterThan(8_000);
+            assertThat(scene.text(new Protocols(List.of("toy")))).doesNotContain("hardly wait");
         } else {
             servesWithLeader(toy, "n1");
         }
