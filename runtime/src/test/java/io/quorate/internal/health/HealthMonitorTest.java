@@ -49,6 +49,10 @@ class HealthMonitorTest {
 
     private Health healthAfterATick() {
         monitor.tick(epoch, applied);
+        return health();
+    }
+
+    private Health health() {
         return monitor.judge(
                 epoch,
                 new HealthMonitor.Facts(
@@ -82,6 +86,18 @@ class HealthMonitorTest {
         Health health = healthAfterATick();
         assertThat(health.state()).as("it still hears both voters").isEqualTo(Health.State.NO_LEADER);
         assertThat(health.detail()).startsWith("n2 does not lead any more");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, true", "true, false"})
+    void aReportThatEndsTheTroubleCountsBeforeTheNextTick(boolean leads, boolean hears) {
+        leaderReports(Optional.of(LEADER.id()).filter(any -> leads), hears);
+        leaderReports(Optional.of(LEADER.id()).filter(any -> leads), hears);
+        assertThat(healthAfterATick()).isNotEqualTo(Health.SERVING);
+
+        leaderReports(Optional.of(LEADER.id()), true);
+
+        assertThat(health()).isEqualTo(Health.SERVING);
     }
 
     /** The other voter reports to this leader, but accepts none of its entries. */

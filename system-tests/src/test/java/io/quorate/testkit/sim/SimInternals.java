@@ -260,6 +260,10 @@ public final class SimInternals {
         public void holdFrames(NodeId place, long micros) {
             world.network.holdFrames(place, micros);
         }
+
+        public void delay(Optional<Class<?>> kindOfMessage) {
+            world.network.delay(kindOfMessage);
+        }
     }
 
     /** A machine with its disk: a {@link SimNode}. Two objects for the same machine are equal. */

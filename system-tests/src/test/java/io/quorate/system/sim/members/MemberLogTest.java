@@ -7,7 +7,9 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.quorate.api.Change.Result;
+import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
+import io.quorate.internal.wire.RuntimeMessage.StateReport;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.BuiltInPolicy.Voters;
 import io.quorate.system.sim.Protocols;
@@ -16,6 +18,7 @@ import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -101,6 +104,28 @@ class MemberLogTest {
                 .anyMatch(line -> line.endsWith("as a learner"))
                 .contains("n4 serves clients")
                 .noneMatch(line -> line.contains("nothing can be decided") || line.contains("is not a member"));
+    }
+
+    /** A report from before a transfer makes the follower doubt the new leader. The next report arrives between two ticks. */
+    @ParameterizedTest
+    @EnumSource
+    void aFollowerThatBrieflyDoubtsItsLeaderDoesNotCallItUnreachable(Protocols protocol) throws InterruptedException {
+        cluster = new SimCluster(SimSetup.of(protocol.factory(), 1).withNodes(2));
+        cluster.runFor(3_000);
+        for (int transfer = 0; transfer < 20; transfer++) {
+            String leader = cluster.leader().orElseThrow();
+            SimInternals.world(cluster).delay(Optional.of(StateReport.class));
+            cluster.runFor(500);
+            SimInternals.world(cluster).delay(Optional.empty());
+            cluster.replica(leader)
+                    .orElseThrow()
+                    .transferLeadership(NodeId.of(cluster.others(leader).get(0)));
+            cluster.runFor(2_000);
+        }
+
+        assertThat(logOf("n1"))
+                .anyMatch(line -> line.contains("n2 does not lead any more"))
+                .noneMatch(line -> line.contains("cannot be reached"));
     }
 
     /** After a pause, as in a cold JVM, the leader opens the epoch and sends its report in the same turn. */
