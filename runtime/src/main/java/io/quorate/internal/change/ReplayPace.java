@@ -14,11 +14,20 @@ final class ReplayPace {
 
     private static final long MAX_PAUSE_TICKS = Ticks.ofMillis(15_000);
 
+    /** A load is light if a member replays more than this many entries for each new one. */
+    private static final int LIGHT_LOAD_RATIO = 10;
+
     private long applied;
     private long stillTicks;
     private int pauses;
     private long leastBacklog = Long.MAX_VALUE;
     private long leastSincePause = Long.MAX_VALUE;
+
+    /** The length of the present replay, and the member's and the cluster's index when it began. */
+    private long replayTicks;
+
+    private long firstApplied;
+    private long firstDecided;
 
     /** Notes the last entry that the member has applied. Called at each tick. */
     void observe(long reported) {
@@ -39,8 +48,12 @@ final class ReplayPace {
         return !isMoving() && stillTicks < MAX_PAUSE_TICKS;
     }
 
-    /** Returns true if the backlog has reached a new low. */
+    /** Returns true if the backlog has reached a new low. Called at each tick of a replay. */
     boolean gains(long decided) {
+        if (replayTicks++ == 0) {
+            firstApplied = applied;
+            firstDecided = decided;
+        }
         long backlog = decided - applied;
         boolean isNewLow = backlog < leastSincePause;
         pauses = backlog < leastBacklog ? 0 : pauses;
@@ -49,8 +62,14 @@ final class ReplayPace {
         return isNewLow;
     }
 
-    /** Forgets the lows, because the member is not working off a backlog. */
+    /** True if the replay has lasted for more than some ticks, under a load that is not light. */
+    boolean isProlongedByLoad(long ticks, long decided) {
+        return replayTicks > ticks && applied - firstApplied <= LIGHT_LOAD_RATIO * (decided - firstDecided);
+    }
+
+    /** Forgets the replay, because the member is not working off a backlog. */
     void clear() {
+        replayTicks = 0;
         leastBacklog = Long.MAX_VALUE;
         leastSincePause = Long.MAX_VALUE;
     }

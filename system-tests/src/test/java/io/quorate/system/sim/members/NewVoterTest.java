@@ -9,6 +9,7 @@ import io.quorate.system.sim.Level;
 import io.quorate.system.sim.members.TimedCounter.Add;
 import io.quorate.testkit.internal.variant.ConfiguredProtocol;
 import io.quorate.testkit.internal.variant.Variant;
+import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("slow")
 class NewVoterTest {
     private static final NodeId N4 = NodeId.of("n4");
+    /** The period of the reports from which a change learns of a node's progress. */
+    private static final long REPORT_MILLIS = 500;
 
     private ChangingCluster cluster;
 
@@ -32,6 +35,31 @@ class NewVoterTest {
 
     private WatchedChange replaceAFollower() {
         return cluster.changeTo(cluster.leader(), cluster.follower(0), "n4");
+    }
+
+    @ParameterizedTest
+    @MethodSource(Mechanism.ALL_IF_DEEP)
+    void inASaturatedClusterAFasterNodeDoesNotWaitLongerForItsVote(Mechanism mechanism) {
+        long equallyFast = millisOfAChangeUnderFullLoad(mechanism, 1);
+
+        for (double speed : List.of(1.02, 1.25)) {
+            cluster.close();
+            assertThat(millisOfAChangeUnderFullLoad(mechanism, speed))
+                    .as("with %s times the speed", speed)
+                    .isLessThanOrEqualTo(equallyFast + REPORT_MILLIS);
+        }
+    }
+
+    /** The new node begins with the backlog of a snapshot load of 10 s. */
+    private long millisOfAChangeUnderFullLoad(Mechanism mechanism, double speed) {
+        cluster = new ChangingCluster(mechanism.setup(1));
+        cluster.compact();
+        cluster.join("n4", Math.round(10_000 * speed));
+        SimInternals.node(cluster.sim, "n4").slowProcessor(1 / speed);
+        cluster.keepWriting(200, 1, Add.taking(200));
+        long begin = cluster.sim.nowMillis();
+        replaceAFollower().endsAs(Result.Done.class, 900_000);
+        return cluster.sim.nowMillis() - begin;
     }
 
     @ParameterizedTest
