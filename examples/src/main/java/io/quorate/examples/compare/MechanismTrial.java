@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
  * show the mechanism. The first new node requests the change, because it survives in every experiment.
  */
 final class MechanismTrial {
-    static final Measure DURATION = Measure.cost("duration", "ms", 0);
+    static final Measure DURATION = Measure.cost("duration", "s", 3);
     static final Measure WAIT = ChangeTrial.WAIT.withResolution(MechanismTrial.WRITE_MILLIS);
 
     static final int VOTERS = 3;
@@ -150,7 +150,7 @@ final class MechanismTrial {
                 Map.of(
                         WAIT, waits.longest(began, ended),
                         USUAL_WAIT, waits.longestAnswered(began + WINDOW.from(), began),
-                        DURATION, outcome instanceof Change.Result.Done ? (double) millis : Measure.NEVER),
+                        DURATION, outcome instanceof Change.Result.Done ? millis / 1e3 : Measure.NEVER),
                 new Answers(writes, began).perSecond(WINDOW, ended - began)));
     }
 

@@ -49,6 +49,13 @@ class ComparisonTest {
                 .as("one row for each experiment, contender, seed and measure")
                 .contains("\"Leader crashes, 3 nodes\",\"toy\",1000,\"pause\"")
                 .doesNotHaveDuplicates();
+        assertThat(csv.toString()
+                        .lines()
+                        .map(row -> row.replaceFirst(".*,([^,]*),[^,]*(,[^,]*)$", "$1$2"))
+                        .distinct()
+                        .map(measureAndUnit -> measureAndUnit.replaceFirst(",.*", "")))
+                .as("each measure has one unit")
+                .doesNotHaveDuplicates();
         assertThat(page).contains("Leader crashes, 3 nodes: writes per second", "\"highest\":[");
         assertThat(page.substring(page.indexOf("<body>"), page.indexOf("<table>")))
                 .as("the page begins with a picture for each question")

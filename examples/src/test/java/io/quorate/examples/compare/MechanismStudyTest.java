@@ -30,7 +30,7 @@ class MechanismStudyTest {
                 .allSatisfy(wait -> assertThat(wait.median()).isBetween(300.0, 5_000.0));
         assertThat(lost.samples(DURATION).values())
                 .as("the leader dies before the change is complete")
-                .allSatisfy(duration -> assertThat(duration.median()).isBetween(300.0, 5_000.0));
+                .allSatisfy(duration -> assertThat(duration.median()).isBetween(0.3, 5.0));
     }
 
     @Test
