@@ -22,11 +22,13 @@ import java.util.function.Predicate;
  * <p>Each node divides time into rounds of length T, with its own starting point. In a round it asks all other nodes,
  * and they reply at once. At the end of the round it judges only the replies of that round.
  *
- * <p>Invariant: each peer has at most one reply per round.
+ * <p>Invariant: only each peer's last reply in a round counts.
  */
 public final class BallotLeaderElection implements LeaderElection {
     /** A leader bids again for a stuck follower after it has seen one in this many consecutive rounds. */
     private static final int STUCK_ROUNDS = 3;
+    /** The rounds for which a node leaves the bid to a higher priority, whose own round ends in the first. That node may lack a quorum. */
+    private static final int MAX_YIELDED_ROUNDS = 2;
     /** The first round number is random and below 2 to this power, so that enough numbers follow it. */
     private static final int ROUND_BITS = 32;
     /** The maximum number of requests to a silent peer in one round. */
@@ -35,6 +37,7 @@ public final class BallotLeaderElection implements LeaderElection {
     private final Quorums quorums;
     private final int peers;
     private final int roundTicks;
+    private final int priority;
 
     private final Ballots ballots;
     private final ElectionOutbox outbox;
@@ -54,7 +57,10 @@ public final class BallotLeaderElection implements LeaderElection {
     private boolean asked;
     private int ticksLeft;
     private int stuckRounds;
+    private int yieldedRounds;
     private final Map<NodeId, HeartbeatReply> replies = new TreeMap<>();
+    /** The round of each peer's last request. */
+    private final Map<NodeId, Long> peerRounds = new TreeMap<>();
 
     BallotLeaderElection(ElectionSetup setup, BleSettings settings) {
         quorums = setup.configuration().quorums();
@@ -62,7 +68,8 @@ public final class BallotLeaderElection implements LeaderElection {
         // A single node has no peers to wait for.
         roundTicks = peers == 0 ? 1 : settings.heartbeatTicks();
         outbox = new ElectionOutbox(setup);
-        ballots = new Ballots(setup, settings.priority());
+        priority = settings.priority();
+        ballots = new Ballots(setup, priority);
         // A restarted node has heard no leader yet. If it claimed to be happy, a node that fails soon after each start
         // would keep the others from bidding.
         happy = ballots.leads();
@@ -120,12 +127,17 @@ public final class BallotLeaderElection implements LeaderElection {
     @Override
     public void receive(NodeId from, Message message) {
         if (message instanceof HeartbeatRequest request) {
-            outbox.send(from, new HeartbeatReply(request.round(), ballots.own(), ballots.leader(), happy));
+            peerRounds.put(from, request.round());
+            reply(from, request.round());
         } else if (message instanceof HeartbeatReply reply
                 && reply.round() == round
                 && ballots.plausible(reply.ballot(), reply.leader())) {
             replies.put(from, reply);
         }
+    }
+
+    private void reply(NodeId peer, long peerRound) {
+        outbox.send(peer, new HeartbeatReply(peerRound, ballots.own(), ballots.leader(), happy));
     }
 
     /** Ends a round. The order of the steps matters. */
@@ -134,7 +146,9 @@ public final class BallotLeaderElection implements LeaderElection {
         connected = replies.size() + 1 >= Math.max(quorums.prepare(), quorums.accept());
         happy = ballots.leads() ? leadsWell() : hearsHappyLeader();
         stuckRounds = ballots.leads() && followerIsStuck() ? stuckRounds + 1 : 0;
-        if (connected && (hopeless() || stuckRounds >= STUCK_ROUNDS)) {
+        yieldedRounds = connected && hopeless() && hearsPreferredNode() ? yieldedRounds + 1 : 0;
+        boolean yields = yieldedRounds > 0 && yieldedRounds <= MAX_YIELDED_ROUNDS;
+        if (connected && (hopeless() || stuckRounds >= STUCK_ROUNDS) && !yields) {
             bid();
         }
         happy |= ballots.elect();
@@ -178,14 +192,24 @@ public final class BallotLeaderElection implements LeaderElection {
         return !happy && !hears(true, reply -> true);
     }
 
+    /** True if a node with a higher priority should bid first. The leader that has just lost its quorum does not count. */
+    private boolean hearsPreferredNode() {
+        return hears(
+                false,
+                reply -> reply.ballot().priority() > priority
+                        && !ballots.leader().equals(reply.ballot()));
+    }
+
     /**
      * Bids above all known ballots. A node that promised a higher ballot would reject a lower bid, which would waste a
-     * round.
+     * round. Then replies to all peers again, because they would otherwise judge the replies from before the bid, and
+     * outbid it.
      */
     private void bid() {
         ballots.bid();
         happy = true;
         stuckRounds = 0;
+        peerRounds.forEach(this::reply);
     }
 
     @Override

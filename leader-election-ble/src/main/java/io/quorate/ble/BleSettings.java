@@ -5,7 +5,8 @@ package io.quorate.ble;
  *
  * @param heartbeatTicks the length T of a heartbeat round; replies must arrive within it. With majority
  *     quorums, a new leader is elected within 5 T
- * @param priority decides between ballots with the same number: the higher priority wins
+ * @param priority decides between ballots with the same number: the higher priority wins. Before it bids, a node
+ *     waits up to 2 T for one with a higher priority
  */
 public record BleSettings(int heartbeatTicks, int priority) {
     /** The values of {@code reference.conf}: T = 450 ms, priority 0. */

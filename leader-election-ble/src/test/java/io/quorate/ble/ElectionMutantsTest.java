@@ -125,7 +125,7 @@ final class ElectionMutantsTest {
                                 "counts copies of a reply",
                                 "Map<NodeId, HeartbeatReply> replies",
                                 "Map<Object, HeartbeatReply> replies")
-                        .and(FILE, "new TreeMap<>()", "new java.util.LinkedHashMap<>()")
+                        .and(FILE, "replies = new TreeMap<>()", "replies = new java.util.LinkedHashMap<>()")
                         .and(FILE, "outbox.sendToAllExcept(replies.keySet(), new HeartbeatRequest(round));", "")
                         .and(FILE, "replies.put(from, reply)", "replies.put(new Object(), reply)"),
                 outboxBug(
@@ -135,28 +135,28 @@ final class ElectionMutantsTest {
     }
 
     private static Stream<Mutant> messages() {
-        String reply = "new HeartbeatReply(request.round(), ballots.own(), ballots.leader(), happy)";
+        String reply = "new HeartbeatReply(peerRound, ballots.own(), ballots.leader(), happy)";
         return Stream.of(
                 bug(
                         "replies with the leader's ballot",
                         reply,
-                        "new HeartbeatReply(request.round(), ballots.leader(), ballots.leader(), happy)"),
+                        "new HeartbeatReply(peerRound, ballots.leader(), ballots.leader(), happy)"),
                 bug(
                         "does not name its leader",
                         reply,
-                        "new HeartbeatReply(request.round(), ballots.own(), ballots.own(), happy)"),
+                        "new HeartbeatReply(peerRound, ballots.own(), ballots.own(), happy)"),
                 bug(
                         "always claims to be happy",
                         reply,
-                        "new HeartbeatReply(request.round(), ballots.own(), ballots.leader(), true)"),
+                        "new HeartbeatReply(peerRound, ballots.own(), ballots.leader(), true)"),
                 bug(
                         "never claims to be happy",
                         reply,
-                        "new HeartbeatReply(request.round(), ballots.own(), ballots.leader(), false)"),
+                        "new HeartbeatReply(peerRound, ballots.own(), ballots.leader(), false)"),
                 bug(
                         "answers a request with a request",
-                        "outbox.send(from, " + reply,
-                        "outbox.send(from, request);outbox.send(from, " + reply),
+                        "reply(from, request.round());",
+                        "outbox.send(from, request);reply(from, request.round());"),
                 outboxBug("sends everything to one node", "new Outgoing(to,", "new Outgoing(peers.get(0),"),
                 bug(
                         "replies only if it is happy",
@@ -165,7 +165,7 @@ final class ElectionMutantsTest {
                 bug(
                         "hides the promise of its own earlier process",
                         reply,
-                        "new HeartbeatReply(request.round(), ballots.own(), ballots.elected(), happy)"),
+                        "new HeartbeatReply(peerRound, ballots.own(), ballots.elected(), happy)"),
                 outboxBug("sends on another channel", "Channel.ELECTION", "Channel.values()[0]"),
                 Mutant.of("writes one ballot twice", "BleCodec.java", "message.leader()", "message.ballot()"),
                 Mutant.of("loses a flag on the wire", "BleCodec.java", "message.happy()", "true"),

@@ -137,6 +137,66 @@ class JudgementTest {
     }
 
     @Test
+    void aBidderCorrectsItsLastReplyToEachPeer() {
+        NodeId peer = NodeId.of("n3");
+        Ballot bid = Ballot.of(10, 0, NodeId.of("n1"));
+        followTheLostLeader();
+        election.receive(peer, new HeartbeatRequest(76));
+        election.receive(peer, new HeartbeatRequest(77));
+        List.of("n3", "n4", "n5").forEach(node -> reply(node, round, HIGHER, false));
+        election.drain();
+        for (int i = 0; i < T; i++) {
+            election.tick();
+        }
+        assertThat(election.drain())
+                .filteredOn(outgoing -> outgoing.message() instanceof HeartbeatReply)
+                .containsExactly(new Outgoing(peer, Channel.ELECTION, new HeartbeatReply(77, bid, bid, true)));
+    }
+
+    @Test
+    void aNodeFollowsABidThatCorrectsAnEarlierReply() {
+        NodeId rival = NodeId.of("n3");
+        Ballot bid = Ballot.of(10, 0, rival);
+        followTheLostLeader();
+        List.of("n3", "n4", "n5").forEach(node -> reply(node, round, HIGHER, false));
+        election.receive(rival, new HeartbeatReply(round, bid, bid, true));
+        endRound();
+        assertThat(election.leader()).isEqualTo(bid);
+        assertThat(happy()).isTrue();
+    }
+
+    /** The node with the higher priority never bids, as if it lacked a quorum. */
+    @ParameterizedTest
+    @CsvSource({"n3, 0, 3", "n2, 9, 1"})
+    void aNodeLeavesTwoRoundsToAHigherPriorityUnlessThatIsTheUnhappyLeader(String node, long number, int rounds) {
+        Ballot preferred = Ballot.of(number, 1, NodeId.of(node));
+        followTheLostLeader();
+        for (int i = 0; i < rounds; i++) {
+            assertThat(election.leader()).isEqualTo(HIGHER);
+            election.receive(NodeId.of(node), new HeartbeatReply(round, preferred, HIGHER, false));
+            List.of("n4", "n5").forEach(other -> reply(other, round, HIGHER, false));
+            endRound();
+        }
+        assertThat(election.leader()).isEqualTo(Ballot.of(10, 0, NodeId.of("n1")));
+    }
+
+    @Test
+    void theFormerFirstLeaderOfAnEpochShowsItsPriority() {
+        election = new BleFactory(new BleSettings(T, 7))
+                .create(new ElectionSetup(NodeId.of("n1"), setup().configuration(), 1, OWN, true));
+        followTheLostLeader();
+        endRound();
+        election.receive(NodeId.of("n2"), new HeartbeatRequest(1));
+        assertThat(((HeartbeatReply) election.drain().get(0).message()).ballot().priority())
+                .isEqualTo(7);
+    }
+
+    private void followTheLostLeader() {
+        election.observe(HIGHER, false);
+        endRound();
+    }
+
+    @Test
     void onlyASilentPeerIsAskedAgain() {
         reply("n2", round, OWN, true);
         reply("n3", round, OWN, true);

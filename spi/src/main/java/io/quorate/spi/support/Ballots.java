@@ -124,6 +124,9 @@ public final class Ballots {
             leader = promise;
             own = promise.isOf(self) ? promise : own;
         }
+        // The first ballot of an epoch has no priority. Once it is superseded, the other nodes must see this node's
+        // again.
+        own = leads() || own.priority() == priority ? own : Ballot.of(0, priority, self);
         // A ballot of an earlier process of this node is followed but never led.
         elected = leads() || !leader.isOf(self) ? leader : elected;
         return replaced;

@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 final class RoutineOracle {
     private static final long LONGEST_PAUSE_MILLIS = 3_000;
-    /** A node judges at the end of its round. It may then react to a fault that has healed, or outbid a leader that is just elected. */
+    /** A node judges at the end of its round. It may then react to a fault that has healed. */
     private static final long NOTICE_MILLIS = 1_000;
 
     private static final long LOOK_MILLIS = 50;

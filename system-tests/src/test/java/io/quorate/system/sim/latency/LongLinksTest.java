@@ -159,11 +159,6 @@ class LongLinksTest {
         cluster.crash(crashed);
         members = cluster.others(layout.spare(), crashed);
         until(this::allServe);
-        // The near voters are elected so quickly that a higher bid of the same BLE round may still win.
-        if (layout.far == 2) {
-            cluster.runFor(500);
-            until(this::allServe);
-        }
         servesSteadily(5_000, 100);
 
         String successor = leader();
