@@ -72,4 +72,15 @@ class PeerReleasesTest {
         assertThat(releases.of(N2)).contains(release);
         assertThat(releases.notes(List.of(N2))).isEmpty();
     }
+
+    @Test
+    void onlyAMemberThatHasNamedItsReleaseGetsNewerMessages() {
+        String since = RuntimeMessage.CheckFailed.SINCE;
+        report(start(1), "0.10.0");
+        assertThat(releases.isAtLeast(N2, since)).isTrue();
+        report(start(2));
+        assertThat(releases.isAtLeast(N2, since)).isFalse();
+        report(start(2), "0.9.0");
+        assertThat(releases.isAtLeast(N2, since)).isFalse();
+    }
 }

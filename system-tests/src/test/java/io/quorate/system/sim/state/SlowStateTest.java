@@ -173,6 +173,38 @@ class SlowStateTest {
         assertThatNoWriteHasWaited();
     }
 
+    @Test
+    void quickRepetitionsDoNotRunIntoTheNextSnapshots() throws IOException {
+        startWithViews("raft", 2);
+        states.values().forEach(state -> state.saveMillis = 230);
+        states.get(follower).saveMillis = 130;
+
+        for (int i = 0; i < 15; i++) {
+            cluster.runFor(1_000 + 33 * i);
+            long began = cluster.nowMillis();
+            assertThatCheckSucceedsAt(i % 2 == 0 ? leader : follower);
+            assertThat(cluster.nowMillis() - began).isLessThan(1_500);
+        }
+    }
+
+    @Test
+    void aMemberThatSeesTwoChecksAtOnceTakesItsViewForTheSameOneAsTheOthers() throws IOException {
+        startWithViews("raft", NEVER);
+        assertThatCheckSucceedsAt(leader);
+        states.values().forEach(state -> state.saveMillis = 300);
+        SimInternals.node(cluster, cluster.others(leader, follower).get(0)).hangApplier(200_000);
+        List<StateCheck> later = new ArrayList<>();
+        cluster.at(
+                cluster.nowMillis() + 100,
+                () -> assertThatNoException()
+                        .isThrownBy(() -> later.add(admin(cluster, follower).check())));
+
+        StateCheck first = admin(cluster, leader).check();
+
+        assertThat(first.isComplete() && later.get(0).isComplete()).isTrue();
+        assertThat(first.index()).isLessThan(later.get(0).index());
+    }
+
     @ParameterizedTest
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
     void aCheckWaitsForOneMembersSnapshot(boolean offersView, boolean asksThatMember) throws IOException {
