@@ -228,7 +228,6 @@ final class ElectionMutantsTest {
                         "reply.leader().compareTo(ballots.own()) < 0"),
                 bug("a leader does not count itself", "followers = 1", "followers = 0"),
                 bug("a new leader is content with an accept quorum", followers, "quorums.accept()"),
-                bug("counts nodes that follow a higher leader", "reply.leader().compareTo(ballots.own()) <= 0", "true"),
                 bug("a lost leader is happy if any node is happy", HIGHER_LEADER, "|| hears(true, reply -> true);"),
                 bug(
                         "stays happy while any node replies",
@@ -295,7 +294,6 @@ final class ElectionMutantsTest {
                 ballotBug("names only itself", own, "leads()"),
                 ballotBug("names only others", own, "!leader.isOf(self)"),
                 ballotBug("leads any ballot of its own", "return leader.equals(own)", "return leader.isOf(self)"),
-                bug("is unhappy with a new leader", "happy |= ballots.elect();", "ballots.elect();"),
                 outboxBug("sends everything again", "waiting.clear();", ""),
                 outboxBug("loses its messages", "ShortLists.copy(waiting)", "waiting"));
     }
@@ -362,6 +360,13 @@ final class ElectionMutantsTest {
                                 "roundTicks"),
                         // Only nodes with a quorum bid, and each quorum has a happy follower of the working leader.
                         bug("a lost leader is unhappy although another one works", HIGHER_LEADER, ";"),
+                        // The leader bids for them later, as stuck followers. JudgementTest detects it.
+                        bug(
+                                "counts nodes that follow a higher leader",
+                                "reply.leader().compareTo(ballots.own()) <= 0",
+                                "true"),
+                        // A bidder's second reply makes the node happy too. JudgementTest detects it.
+                        bug("is unhappy with a new leader", "happy |= ballots.elect();", "ballots.elect();"),
                         // If a follower is stuck again directly after the bid, the leader helps it earlier.
                         bug("counts on after a bid", "happy = true;\n        stuckRounds = 0;", "happy = true;"),
                         // A follower hears a higher leader that is happy, or no happy node. Then it bids anyway.

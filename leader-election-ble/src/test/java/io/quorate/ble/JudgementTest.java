@@ -191,6 +191,23 @@ class JudgementTest {
                 .isEqualTo(7);
     }
 
+    @Test
+    void aLeaderDoesNotCountANodeThatFollowsAHigherBallot() {
+        election.observe(OWN, true);
+        reply("n2", round, HIGHER, false);
+        endRound();
+        assertThat(happy()).isFalse();
+    }
+
+    @Test
+    void aNewlyPromisedLeaderGetsOneRoundToShowThatItWorks() {
+        election.observe(HIGHER, false);
+        endRound();
+        assertThat(happy()).isTrue();
+        endRound();
+        assertThat(happy()).isFalse();
+    }
+
     private void followTheLostLeader() {
         election.observe(HIGHER, false);
         endRound();
