@@ -135,12 +135,14 @@ class GapsTest {
         close();
         open();
         commit();
-        // An export knows no gaps.
-        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
-            while (tombstonesIn(this::export) > 0) {
-                Thread.onSpinWait(); // The compaction runs in the background.
-            }
-        });
+        // A view knows no gaps. It stays open, because its release would also start the compaction.
+        try (Store.View<KeyValues> view = store.view().orElseThrow()) {
+            assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
+                while (tombstonesIn(() -> view.state().scan(new byte[0], (key, value) -> true)) > 0) {
+                    Thread.onSpinWait(); // The compaction runs in the background.
+                }
+            });
+        }
     }
 
     @Test
