@@ -21,10 +21,8 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -51,25 +49,6 @@ class RandomRestorePointsTest {
     @TempDir
     private Path directory;
 
-    static final class Memory implements Table {
-        private final TreeMap<Long, byte[]> rows = new TreeMap<>();
-
-        @Override
-        public void create() {
-            // A map needs no schema.
-        }
-
-        @Override
-        public Optional<byte[]> get(long key) {
-            return Optional.ofNullable(rows.get(key));
-        }
-
-        @Override
-        public void put(long key, byte[] value) {
-            rows.put(key, value);
-        }
-    }
-
     record Write(String text) implements Command<Table, Void> {
         @Override
         public Void apply(Table table, Context context) {
@@ -91,7 +70,7 @@ class RandomRestorePointsTest {
 
     private static StateMachine<Table> machine(String store, int version) {
         StateMachine<Table> empty = store.equals("MEMORY")
-                ? StateMachine.of(Memory::new)
+                ? StateMachine.of(Table.InMemory::new)
                 : StateMachine.stored(path -> new TableStore(Database.valueOf(store), path));
         StateMachine<Table> machine = empty.command(1, Write.class).failingAlone();
         for (int next = 2; next <= version; next++) {

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.run;
 
+import io.quorate.benchmarks.stored.AgingTrial;
 import io.quorate.benchmarks.stored.Database;
 import io.quorate.benchmarks.stored.StoredTrial;
 import io.quorate.benchmarks.stored.StoredTrial.Step;
@@ -12,6 +13,8 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -45,9 +48,11 @@ final class StoredCommand implements Callable<Integer> {
     @Option(
             names = "--steps",
             split = ",",
-            description = "The measurements; ${DEFAULT-VALUE} by default.",
+            description =
+                    "The measurements; ${DEFAULT-VALUE} by default. aging and aging-in-memory run the manual's recipes on"
+                            + " one replica, and compare its costs after 200,000 and two million steps.",
             defaultValue = "throughput,restart,rolling,check,join")
-    private List<Step> steps;
+    private Set<Step> steps;
 
     @Option(
             names = "--protocol",
@@ -107,8 +112,16 @@ final class StoredCommand implements Callable<Integer> {
         UsageException.check(protocols.contains(protocol), Candidates.unknown("protocol", protocol, protocols));
         Files.createDirectories(directory);
         Duration round = Duration.ofMillis((long) (seconds * 1000));
+        if (steps.remove(Step.AGING_IN_MEMORY)) {
+            age(Optional.empty());
+        }
+        if (steps.remove(Step.AGING)) {
+            for (Database store : stores) {
+                age(Optional.of(store));
+            }
+        }
         boolean isComplete = true;
-        for (int size : sizes) {
+        for (int size : steps.isEmpty() ? List.<Integer>of() : sizes) {
             for (Database store : stores) {
                 isComplete &= measure(new StoredTrial.Settings(
                         store,
@@ -125,6 +138,18 @@ final class StoredCommand implements Callable<Integer> {
         spec.commandLine().getOut().println("\n" + String.join("\n", results));
         spec.commandLine().getOut().flush();
         return isComplete ? 0 : 1;
+    }
+
+    private void age(Optional<Database> store) throws IOException {
+        report(store.map(Database::toString).orElse("memory") + ", " + protocol);
+        Path place = Files.createTempDirectory(directory.toAbsolutePath(), "aging");
+        try (AgingTrial trial = new AgingTrial(store, protocol, place, 100_000)) {
+            for (int age : List.of(200_000, 2_000_000)) {
+                report(String.format(Locale.ROOT, "%,d", age), trial.measureAt(age));
+            }
+        } finally {
+            TrialProcess.delete(place);
+        }
     }
 
     /** Returns false if a step has failed. The later steps are then left out, because the cluster may be broken. */

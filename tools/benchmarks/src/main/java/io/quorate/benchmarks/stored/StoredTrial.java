@@ -70,11 +70,14 @@ public final class StoredTrial implements AutoCloseable {
         RESTART,
         ROLLING,
         CHECK,
-        JOIN;
+        JOIN,
+        /** An {@link AgingTrial} for each database. */
+        AGING,
+        AGING_IN_MEMORY;
 
         @Override
         public String toString() {
-            return name().toLowerCase(Locale.ROOT);
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
     }
 
@@ -123,6 +126,7 @@ public final class StoredTrial implements AutoCloseable {
             case RESTART -> underLoad(this::restarts);
             case ROLLING -> underLoad(this::rollingRestart);
             case CHECK -> underLoad(load -> check());
+            case AGING, AGING_IN_MEMORY -> throw new IllegalArgumentException(step + " needs an AgingTrial");
             case JOIN -> {
                 cutLogs();
                 yield underLoad(load -> join())
