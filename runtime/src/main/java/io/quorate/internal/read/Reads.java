@@ -171,7 +171,7 @@ public final class Reads {
         scheduler.serve(List.of(read));
     }
 
-    /** Sets a task that runs on the applier's lane after each turn of reads. */
+    /** Sets a task that runs on the applier's lane after reads that arrived together, and after each one that had to wait. */
     public void afterServing(Runnable task) {
         scheduler.afterServing = task;
     }
