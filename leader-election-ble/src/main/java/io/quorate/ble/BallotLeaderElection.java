@@ -146,8 +146,9 @@ public final class BallotLeaderElection implements LeaderElection {
         connected = replies.size() + 1 >= Math.max(quorums.prepare(), quorums.accept());
         happy = ballots.leads() ? leadsWell() : hearsHappyLeader();
         stuckRounds = ballots.leads() && followerIsStuck() ? stuckRounds + 1 : 0;
-        yieldedRounds = connected && hopeless() && hearsPreferredNode() ? yieldedRounds + 1 : 0;
-        boolean yields = yieldedRounds > 0 && yieldedRounds <= MAX_YIELDED_ROUNDS;
+        boolean defers = connected && hopeless() && hearsPreferredNode();
+        yieldedRounds = hopeless() ? yieldedRounds + (defers ? 1 : 0) : 0;
+        boolean yields = defers && yieldedRounds <= MAX_YIELDED_ROUNDS;
         if (connected && (hopeless() || stuckRounds >= STUCK_ROUNDS) && !yields) {
             bid();
         }

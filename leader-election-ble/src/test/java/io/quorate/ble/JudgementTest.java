@@ -181,6 +181,19 @@ class JudgementTest {
     }
 
     @Test
+    void roundsWithoutAQuorumDoNotProlongTheWaitForAHigherPriority() {
+        followTheLostLeader();
+        for (int i = 0; i < 3; i++) {
+            election.receive(
+                    NodeId.of("n3"), new HeartbeatReply(round, Ballot.of(0, 1, NodeId.of("n3")), HIGHER, false));
+            List.of("n4", "n5").forEach(other -> reply(other, round, HIGHER, false));
+            endRound();
+            endRound();
+        }
+        assertThat(election.leader()).isEqualTo(Ballot.of(10, 0, NodeId.of("n1")));
+    }
+
+    @Test
     void theFormerFirstLeaderOfAnEpochShowsItsPriority() {
         election = new BleFactory(new BleSettings(T, 7))
                 .create(new ElectionSetup(NodeId.of("n1"), setup().configuration(), 1, OWN, true));
