@@ -12,6 +12,7 @@ import io.quorate.internal.state.ApplierActivity;
 import io.quorate.spi.Mark;
 import io.quorate.spi.support.Ticks;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -212,11 +213,22 @@ final class StateChecks {
         }
         boolean isLate = now >= request.waitsSince + TIMEOUT_TICKS;
         boolean isDue = isLate || areReady(request.entries.get(request.entries.size() - 1), members);
-        if (isDue && hasTime && request.attempts < MAX_ATTEMPTS && isMissed(request.index, members)) {
+        if (!isDue) {
+            return;
+        }
+        long best = bestEntry(request, members);
+        if (hasTime && request.attempts < MAX_ATTEMPTS && isMissed(best, members)) {
             request.propose();
         } else if (isLate) {
-            answer(request, request.index, members);
+            answer(request, best, members);
         }
+    }
+
+    /** Returns the entry with the most digests. Members may have skipped the request's own entry for a later check. */
+    private long bestEntry(Request request, Configuration members) {
+        return Stream.concat(Stream.of(request.index), request.entries.stream())
+                .min(Comparator.comparingLong(entry -> missing(entry, members).count()))
+                .orElseThrow();
     }
 
     /** True if no more digests will come for an entry, because the reachable members without one await its repetition. */

@@ -2,6 +2,7 @@ package io.quorate.system.sim.state;
 
 import static io.quorate.testkit.sim.SimInternals.admin;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Quorate;
@@ -13,6 +14,8 @@ import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -121,6 +124,29 @@ class CheckAttemptsTest {
         assertThatCheckSucceedsAt(leader);
 
         assertThat(states.get(leader).saves).isEqualTo(1);
+    }
+
+    @Test
+    void twoChecksAtOnceBothCompareTheRunningMembers() throws IOException {
+        start("raft", false, false);
+        cluster.crash(cluster.others(leader, follower).get(0));
+        cluster.runFor(4_000);
+        Stream.of(leader, follower)
+                .forEach(node -> SimInternals.node(cluster, node).hangApplier(200_000));
+        List<StateCheck> checks = new ArrayList<>();
+        cluster.at(
+                cluster.nowMillis() + 100,
+                () -> assertThatNoException()
+                        .isThrownBy(() -> checks.add(admin(cluster, leader).check())));
+
+        checks.add(admin(cluster, leader).check());
+
+        assertThat(checks)
+                .hasSize(2)
+                .allSatisfy(check -> assertThat(check.digests().values())
+                        .filteredOn(digest -> !digest.isEmpty())
+                        .hasSize(2));
+        assertThat(states.get(leader).saves).isLessThanOrEqualTo(2);
     }
 
     @Test
