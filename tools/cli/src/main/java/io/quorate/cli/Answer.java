@@ -97,7 +97,7 @@ record Answer(Outcome outcome, boolean isError, String text, Map<String, ?> valu
                                 + " releases, or a snapshot has not restored the state (a change in place despite replacingValues(), or a snapshot of Quorate 0.9.0),"
                                 + " or a database is damaged or was changed by another program. A store that exports files must override inspect";
             default ->
-                "not all members have answered: the others are down or lagging; try again."
+                "not all members have answered: the missing ones are down or lagging; try again."
                         + " A degraded member never answers: its status says what to do."
                         + " During a move to a database, members with the other kind of state count as not answering";
         };
