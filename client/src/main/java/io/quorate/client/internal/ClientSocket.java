@@ -59,7 +59,7 @@ final class ClientSocket implements Dialer.Conversation {
     private final DataInputStream in;
     private Hello host;
     /** Serves one frame after another. Only one thread sends at a time. */
-    private ByteBuffer outgoing = ByteBuffer.allocate(0);
+    private byte[] outgoing = {};
 
     private ClientSocket(Socket plain, Socket socket) throws IOException {
         this.plain = plain;
@@ -110,12 +110,10 @@ final class ClientSocket implements Dialer.Conversation {
 
     private void knock() throws IOException {
         byte[] body = {0};
-        write(ByteBuffer.allocate(4 * Integer.BYTES + body.length)
-                .putInt(MAGIC)
-                .putInt(CLIENT_FORMAT)
-                .putInt(body.length)
-                .putInt(checksum(body, 0, body.length))
-                .put(body));
+        ByteBuffer handshake = ByteBuffer.allocate(4 * Integer.BYTES + body.length);
+        handshake.putInt(MAGIC).putInt(CLIENT_FORMAT).putInt(body.length);
+        handshake.putInt(checksum(body, 0, body.length)).put(body);
+        socket.getOutputStream().write(handshake.array());
         if (in.readInt() != MAGIC || in.readInt() != NODE_FORMAT) {
             throw new MalformedException("this is not the protocol of Quorate");
         }
@@ -167,10 +165,6 @@ final class ClientSocket implements Dialer.Conversation {
         return (int) sum.getValue();
     }
 
-    private void write(ByteBuffer filled) throws IOException {
-        socket.getOutputStream().write(filled.array(), 0, filled.position());
-    }
-
     @Override
     public Hello host() {
         return host;
@@ -180,9 +174,11 @@ final class ClientSocket implements Dialer.Conversation {
     public void say(ByteBuffer request) throws IOException {
         int head = 2 * Integer.BYTES;
         int length = 1 + request.remaining();
-        outgoing = head + length <= outgoing.capacity() ? outgoing.clear() : ByteBuffer.allocate(head + length);
-        outgoing.putInt(length).putInt(0).put(DATA).put(request);
-        write(outgoing.putInt(Integer.BYTES, checksum(outgoing.array(), head, length)));
+        outgoing = head + length <= outgoing.length ? outgoing : new byte[head + length];
+        ByteBuffer frame = ByteBuffer.wrap(outgoing);
+        frame.putInt(length).putInt(0).put(DATA).put(request);
+        frame.putInt(Integer.BYTES, checksum(outgoing, head, length));
+        socket.getOutputStream().write(outgoing, 0, head + length);
     }
 
     /** Returns nothing after a keep-alive, too. A frame that stops in its middle for the same time ends the connection. */

@@ -148,10 +148,7 @@ final class StateChecks {
         now++;
         lastExport = peers.exporters().isEmpty() ? lastExport : now;
         blockedUntil = isBusy && applier.isSaving() ? now + TIMEOUT_TICKS : blockedUntil;
-        if (lastEntry > 0) {
-            long end = Math.min(Math.max(lastEntryAt, lastExport) + 2 * TIMEOUT_TICKS, lastEntryAt + MAX_WAIT_TICKS);
-            lastEntry = now < end && !comparison.haveAllReported(lastEntry, members) ? lastEntry : 0;
-        }
+        lastEntry = lastEntry > 0 && isLastOpen(members) ? lastEntry : 0;
         boolean willRepeat = lastEntry > 0 && isMissed(lastEntry, members);
         // At first, the reports do not show yet who has missed the entry.
         scheduler.postpone(willRepeat || (lastEntry > 0 && now <= lastEntryAt + BRIEF_TICKS));
@@ -160,6 +157,11 @@ final class StateChecks {
             advance(requests.get(i), members);
         }
         requests.removeIf(request -> request.result.isDone());
+    }
+
+    private boolean isLastOpen(Configuration members) {
+        long end = Math.min(Math.max(lastEntryAt, lastExport) + 2 * TIMEOUT_TICKS, lastEntryAt + MAX_WAIT_TICKS);
+        return now < end && !comparison.haveAllReported(lastEntry, members);
     }
 
     private boolean lacksOwnDigest(Configuration members) {
