@@ -146,13 +146,18 @@ public final class BallotLeaderElection implements LeaderElection {
         connected = replies.size() + 1 >= Math.max(quorums.prepare(), quorums.accept());
         happy = ballots.leads() ? leadsWell() : hearsHappyLeader();
         stuckRounds = ballots.leads() && followerIsStuck() ? stuckRounds + 1 : 0;
-        boolean defers = connected && hopeless() && hearsPreferredNode();
-        yieldedRounds = hopeless() ? yieldedRounds + (defers ? 1 : 0) : 0;
-        boolean yields = defers && yieldedRounds <= MAX_YIELDED_ROUNDS;
+        boolean yields = yieldsRound();
         if (connected && (hopeless() || stuckRounds >= STUCK_ROUNDS) && !yields) {
             bid();
         }
         happy |= ballots.elect();
+    }
+
+    /** Leaves a few rounds to a higher priority. A round without a quorum neither counts nor restarts the wait. */
+    private boolean yieldsRound() {
+        boolean defers = connected && hopeless() && hearsPreferredNode();
+        yieldedRounds = hopeless() ? yieldedRounds + (defers ? 1 : 0) : 0;
+        return defers && yieldedRounds <= MAX_YIELDED_ROUNDS;
     }
 
     /**

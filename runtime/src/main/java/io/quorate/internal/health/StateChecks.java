@@ -148,7 +148,7 @@ final class StateChecks {
         now++;
         lastExport = peers.exporters().isEmpty() ? lastExport : now;
         blockedUntil = isBusy && applier.isSaving() ? now + TIMEOUT_TICKS : blockedUntil;
-        lastEntry = lastEntry > 0 && isLastOpen(members) ? lastEntry : 0;
+        lastEntry = isLastOpen(members) ? lastEntry : 0;
         boolean willRepeat = lastEntry > 0 && isMissed(lastEntry, members);
         // At first, the reports do not show yet who has missed the entry.
         scheduler.postpone(willRepeat || (lastEntry > 0 && now <= lastEntryAt + BRIEF_TICKS));
@@ -161,7 +161,7 @@ final class StateChecks {
 
     private boolean isLastOpen(Configuration members) {
         long end = Math.min(Math.max(lastEntryAt, lastExport) + 2 * TIMEOUT_TICKS, lastEntryAt + MAX_WAIT_TICKS);
-        return now < end && !comparison.haveAllReported(lastEntry, members);
+        return lastEntry > 0 && now < end && !comparison.haveAllReported(lastEntry, members);
     }
 
     private boolean lacksOwnDigest(Configuration members) {
