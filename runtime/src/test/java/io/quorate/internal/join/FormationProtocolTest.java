@@ -328,7 +328,7 @@ class FormationProtocolTest {
         assertThat(n1.waitsFor()).contains("waits to become a member").contains("n2, n3");
         assertThat(n1.waitsFor())
                 .containsPattern("quorate admin --connect n2\\S+ add-learner n1")
-                .contains("reconfigure --voters");
+                .contains("reconfigure --add n1");
     }
 
     @Test
