@@ -32,7 +32,9 @@ class RandomChangesTest {
     void stopSignsUnderFaults() {
         Long replayed = Long.getLong("quorate.seed");
         long first = replayed == null ? 1 : replayed;
-        long last = first + SEEDS - 1;
+        // Fewer than half of the runs decide a stop-sign, so a handful of seeds would miss the bound by chance.
+        int seeds = replayed == null ? Math.max(30, SEEDS) : SEEDS;
+        long last = first + seeds - 1;
         int stopped = 0;
         int changed = 0;
         for (long seed = first; seed <= last; seed++) {
@@ -50,8 +52,8 @@ class RandomChangesTest {
             changed += run.changed();
         }
         System.out.println(changed + " changes and " + stopped + " stop-signs in " + (last - first + 1) + " seeds");
-        assertThat(stopped).isGreaterThan(replayed == null ? SEEDS / 4 : -1);
-        assertThat(changed).isGreaterThan(replayed == null ? SEEDS : -1);
+        assertThat(stopped).isGreaterThan(replayed == null ? seeds / 4 : -1);
+        assertThat(changed).isGreaterThan(replayed == null ? seeds : -1);
     }
 
     /** Run a single mutant with -Dmutant=PART, where PART is a part of its description. */

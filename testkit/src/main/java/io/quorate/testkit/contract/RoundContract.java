@@ -24,6 +24,11 @@ abstract class RoundContract extends LeadershipContract {
 
     /** Delivers single messages until a node leads. Meanwhile, one disk writes a batch between two messages. */
     private static String stepUntilOneLeads(CoreCluster cluster, String slow) {
+        stepWhileNoneLeads(cluster, slow);
+        return leader(cluster);
+    }
+
+    private static void stepWhileNoneLeads(CoreCluster cluster, String slow) {
         for (int i = 0; i < 10 * PATIENCE && cluster.leader().isEmpty(); i++) {
             cluster.persistOne(slow);
             if (cluster.leader().isEmpty() && !cluster.inFlight().isEmpty()) {
@@ -32,7 +37,6 @@ abstract class RoundContract extends LeadershipContract {
                 cluster.tickAll(1);
             }
         }
-        return leader(cluster);
     }
 
     /**
@@ -150,7 +154,8 @@ abstract class RoundContract extends LeadershipContract {
      */
     @Test
     public void entriesThatReturnAfterACrashDoNotCount() {
-        for (long seed = 1; seed <= 10 && elects(); seed++) {
+        int runs = 0;
+        for (long seed = 1; runs < 10 && elects(); seed++) {
             CoreCluster cluster = led(5, seed);
             decide(cluster, "a");
             cluster.run(100);
@@ -167,7 +172,12 @@ abstract class RoundContract extends LeadershipContract {
 
             // The second leader replaces these entries, but not yet on the slow disk.
             cluster.autoPersist(slow, false);
-            String second = stepUntilOneLeads(cluster, first);
+            stepWhileNoneLeads(cluster, first);
+            if (cluster.leader().isEmpty() && cluster.core(slow).status().role() == Role.CANDIDATE && seed < 30) {
+                continue; // It has won, and waits for its disk. Only the runtime ends that wait.
+            }
+            runs++;
+            String second = leader(cluster);
             others(cluster, second, slow).forEach(other -> cluster.cut(second, other));
             cluster.dropAll();
             cluster.propose(second, "z");
