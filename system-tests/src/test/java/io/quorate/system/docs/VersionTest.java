@@ -75,16 +75,22 @@ class VersionTest {
                         StoredSamples.releases().stream(), Stream.of(VERSION.replaceAll("-.*", "")))
                 .distinct()
                 .toList();
-        List<String> changelog =
-                Repository.read(ROOT.resolve("CHANGELOG.md")).lines().toList();
-        for (int i = 0; i < releases.size(); i++) {
-            assertThat(changelog).as("CHANGELOG.md").containsOnlyOnce("## " + releases.get(i));
-            if (i > 0) {
-                assertThat(ROOT.resolve("docs/releases/" + releases.get(i) + ".md"))
+        List<String> recent = releases.subList(releases.size() - 2, releases.size());
+        String changelog = Repository.read(ROOT.resolve("CHANGELOG.md"));
+        for (String release : releases) {
+            if (recent.contains(release)) {
+                assertThat(changelog).as("CHANGELOG.md").containsOnlyOnce("\n## " + release + "\n");
+            } else {
+                String row = "\n| " + release + " | ";
+                assertThat(changelog).as("CHANGELOG.md").containsPattern(Pattern.quote(row) + "`[0-9a-f]{8}`");
+                assertThat(ROOT.resolve("docs/releases/older.md"))
                         .content(UTF_8)
-                        .containsSubsequence("\n## Before\n", "\n## What changes\n", "\n## What ends the way back\n");
+                        .containsOnlyOnce(row);
             }
         }
+        assertThat(ROOT.resolve("docs/releases/" + recent.get(1) + ".md"))
+                .content(UTF_8)
+                .containsSubsequence("\n## Before\n", "\n## What changes\n", "\n## What ends the way back\n");
     }
 
     @Test
@@ -96,8 +102,8 @@ class VersionTest {
                     .map(line -> line.startsWith("- ") ? "-" : line)
                     .collect(joining());
             assertThat(outline)
-                    .as("the items of %s stand under New, Changed and Fixed, in this order", release.split("\n", 2)[0])
-                    .matches("(### New-+)?(### Changed-+)?(### Fixed-+)?");
+                    .as("the items of %s stand under Fixed, Changed and New, in this order", release.split("\n", 2)[0])
+                    .matches("(### Fixed-+)?(### Changed-+)?(### New-+)?");
         });
     }
 
