@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Prints the README's figures. The same client writes 256 bytes through a follower, first to etcd and then to the example. */
+/**
+ * Prints throughputs and failover pauses. The same client writes 256 bytes through a follower, first to etcd and then to the
+ * example. Etcd does more work, because it keeps its data in a database on disk. The client's deadline rounds etcd's pause up.
+ */
 @Tag("measurement")
 class MeasurementTest {
     private static final int WRITERS = 64;

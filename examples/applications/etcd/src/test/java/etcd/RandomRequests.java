@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** Draws requests for so few keys and leases that they often meet. It avoids the known differences in the README. */
+/** Draws requests for so few keys and leases that they often meet. It avoids the known differences on the package page. */
 final class RandomRequests {
     private final Random random;
 

@@ -14,38 +14,41 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Keeps examples/README.md equal to the code. */
+/** Keeps examples/README.md and the package page of {@code kv} equal to the code. */
 class KvDocumentTest {
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| `([A-Z]+)[^|]*\\| (queued|refused|immediate) \\|");
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| (`[^|]*)\\| (queued|refused|immediate) \\|");
+    private static final Pattern COMMAND = Pattern.compile("`([A-Z]+)[^`]*`");
 
-    private static String page() throws IOException {
-        return Files.readString(Path.of(System.getProperty("tests.root"), "examples", "README.md"));
+    private static String page(String path) throws IOException {
+        return Files.readString(Path.of(System.getProperty("tests.root"), "examples", path));
     }
 
     @Test
     void theTableListsAllCommands() throws IOException {
         Map<String, CommandTable.InMulti> listed = new TreeMap<>();
-        Matcher row = ROW.matcher(page());
+        Matcher row = ROW.matcher(page("README.md"));
         while (row.find()) {
-            listed.put(
-                    row.group(1).toLowerCase(Locale.ROOT),
-                    CommandTable.InMulti.valueOf(row.group(2).toUpperCase(Locale.ROOT)));
+            CommandTable.InMulti inMulti =
+                    CommandTable.InMulti.valueOf(row.group(2).toUpperCase(Locale.ROOT));
+            COMMAND.matcher(row.group(1))
+                    .results()
+                    .forEach(command -> listed.put(command.group(1).toLowerCase(Locale.ROOT), inMulti));
         }
         assertThat(listed).isEqualTo(new CommandTable(new InProcessReplica()::status).commands());
     }
 
     @Test
     void theLimitsAreThoseOfTheCode() throws IOException {
-        assertThat(page())
+        assertThat(page("src/main/java/io/quorate/examples/kv/package-info.java"))
                 .contains(
-                        number("| a key or a value | %,d bytes |", KvStore.MAX_VALUE),
-                        number("| a request | %,d bytes", RequestDecoder.MAX_REQUEST),
-                        number("| a transaction | %,d bytes", Transaction.MAX_BYTES),
-                        number("and %,d `APPEND`", Transaction.MAX_APPENDS),
-                        number("| a pattern | %,d bytes", Glob.MAX_PATTERN),
-                        number("| connections | %,d |", RedisServer.Limits.DEFAULT.clients()),
-                        number("of a connection | %,d,", RedisServer.Limits.DEFAULT.requests()),
-                        number("before `AUTH` | %,d bytes", Login.MAX_INPUT),
+                        number("<td>a key or a value</td><td>%,d bytes</td>", KvStore.MAX_VALUE),
+                        number("<td>a request</td><td>%,d bytes", RequestDecoder.MAX_REQUEST),
+                        number("<td>a transaction</td><td>%,d bytes", Transaction.MAX_BYTES),
+                        number("and %,d {@code APPEND}", Transaction.MAX_APPENDS),
+                        number("<td>a pattern</td><td>%,d bytes", Glob.MAX_PATTERN),
+                        number("<td>connections</td><td>%,d</td>", RedisServer.Limits.DEFAULT.clients()),
+                        number("of a connection</td><td>%,d,", RedisServer.Limits.DEFAULT.requests()),
+                        number("before {@code AUTH}</td><td>%,d bytes", Login.MAX_INPUT),
                         number("and %,d seconds", Login.MAX_SECONDS),
                         Transaction.OTHERS_APPLIED);
     }

@@ -19,6 +19,11 @@ import picocli.CommandLine.Spec;
 /** Measures a cluster whose application keeps it busy. */
 @Command(
         name = "busy",
+        footer = {
+            "%nLOST means that a light client has lost its 10 s lease, a node has stopped being ready, or the "
+                    + "leader has changed. NO RECOVERY means that retries still fail long after the stall. --seconds scales"
+                    + " neither the lease nor the deadline, so a shorter run can miss a fault."
+        },
         description = "Measures three processes with SQLite beside long reports, with too many commands or queries,"
                 + " and with clients that retry after a stall. Takes about four minutes.")
 final class BusyCommand implements Callable<Integer> {

@@ -25,6 +25,13 @@ import picocli.CommandLine.Spec;
 /** Measures failovers in rounds, and prints a table. */
 @Command(
         name = "failover",
+        footer = {
+            "%nKILL is a crash, which closes the connections. STOP leaves them open and silent, as a dead machine"
+                    + " does. Each round starts fresh processes with their default timeouts, and sends a write every 5 ms. "
+                    + "The default run takes about 15 minutes.",
+            "%nA candidate with -follower writes at a surviving replica, and one with -remote through its client."
+                    + " The other peers write at the leader, and the benchmark polls their survivors every 5 ms."
+        },
         description = "Kills or stops the leader of three processes under a light load, and measures the longest time"
                 + " without an acknowledged write.")
 final class FailoverCommand implements Callable<Integer> {

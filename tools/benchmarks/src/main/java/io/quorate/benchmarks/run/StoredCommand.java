@@ -26,7 +26,8 @@ import picocli.CommandLine.Spec;
         name = "stored",
         description =
                 "Measures three processes with a heap of 256 MB whose state is in a database: throughput, restarts,"
-                        + " a check of the states, and a new member. Needs free space of about ten times the largest size.")
+                        + " a check of the states, and a new member. Needs free space of about ten times the largest size."
+                        + " The default run takes 40 minutes or more.")
 final class StoredCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

@@ -22,7 +22,10 @@ final class SubscribersCommand implements Callable<Integer> {
     @Mixin
     private SmallCluster cluster;
 
-    @Option(names = "--events", description = "Measures instead how much events and their consumers slow a writer.")
+    @Option(
+            names = "--events",
+            description = "Measures instead how much events and their consumers slow a writer. Ignore the first rounds,"
+                    + " which warm up the JIT compiler.")
     private boolean events;
 
     @Option(names = "--retention", description = "MiB of retained events; 64 by default.", defaultValue = "64")
