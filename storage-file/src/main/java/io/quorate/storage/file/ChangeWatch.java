@@ -6,6 +6,8 @@ import java.util.function.LongSupplier;
 /**
  * Tells when the name of an open file must be checked again, from the time of the directory's last change. Timestamps
  * are rounded, so two changes can have the same one. For a while after a change, every check is therefore repeated.
+ *
+ * <p>Reading the file's own attributes would slow the next sync, and a cheaper check misses some replaced files.
  */
 final class ChangeWatch {
     /** Some file systems round to whole seconds. */
