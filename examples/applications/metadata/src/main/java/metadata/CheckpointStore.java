@@ -86,7 +86,6 @@ final class CheckpointStore implements Store<Table> {
         }
     }
 
-    // @start region=commit
     @Override
     public void commit(byte[] position) throws IOException {
         try (var synced = new WriteOptions().setSync(true)) {
@@ -97,7 +96,6 @@ final class CheckpointStore implements Store<Table> {
             throw new IOException(e);
         }
     }
-    // @end region=commit
 
     @Override
     public boolean rollback() {

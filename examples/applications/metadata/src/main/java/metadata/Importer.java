@@ -18,7 +18,6 @@ public final class Importer {
 
     public static void main(String[] args) throws RocksDBException {
         RocksDB.loadLibrary();
-        // @start region=importer
         try (Client<Table> client = Clients.to(args[1]).connect(Metadata.MACHINE);
                 Session<Table> session = client.session().join();
                 RocksDB old = RocksDB.openReadOnly(args[0]);
@@ -35,6 +34,5 @@ public final class Importer {
             }
             keys.status(); // An iterator also ends at a damaged file.
         }
-        // @end region=importer
     }
 }

@@ -64,7 +64,6 @@ final class Metadata {
     }
     // @end region=put
 
-    // @start region=import
     record Import(List<FileInfo> files) implements Command<Table, Void> {
         Import {
             files = List.copyOf(files);
@@ -77,7 +76,6 @@ final class Metadata {
             return null;
         }
     }
-    // @end region=import
 
     // @start region=fence
     /** Returns a new fencing token, and makes all earlier tokens invalid. */

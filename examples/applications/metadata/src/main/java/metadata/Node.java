@@ -19,7 +19,6 @@ public final class Node {
         run(Path.of(args[0]), Metadata.MACHINE);
     }
 
-    // @start region=node
     static void run(Path file, StateMachine<Table> machine) throws InterruptedException {
         Replica<Table> replica = Quorate.start(file, machine);
         Runtime.getRuntime().addShutdownHook(new Thread(replica::close));
@@ -36,5 +35,4 @@ public final class Node {
         }
         System.exit(3); // A supervisor restarts a node that has halted.
     }
-    // @end region=node
 }

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /** Encodes one type of protobuf message. */
-// @start region=codec
 record ProtobufCodec<M extends Message>(Parser<M> parser) implements Codec<M> {
     @Override
     public byte[] encode(M message) {
@@ -38,4 +37,3 @@ record ProtobufCodec<M extends Message>(Parser<M> parser) implements Codec<M> {
         }
     }
 }
-// @end region=codec

@@ -25,7 +25,6 @@ final class TrashCollector {
     }
 
     /** Works until the trash is empty or another node leads. After an exception, the caller may try again. */
-    // @start region=collect
     void collect() {
         while (replica.status().role() == Role.LEADER) {
             if (token == NONE) {
@@ -49,5 +48,4 @@ final class TrashCollector {
         }
         token = NONE;
     }
-    // @end region=collect
 }

@@ -22,7 +22,6 @@ final class FirstRelease {
             .command(6, Purge.class)
             .query(7, Get.class);
 
-    // @start region=put
     record Put(PutRequest request) implements Command<Table, Boolean> {
         Put {
             Metadata.checkFile(request.getFile());
@@ -34,7 +33,6 @@ final class FirstRelease {
             return true;
         }
     }
-    // @end region=put
 
     public static void main(String[] args) throws InterruptedException {
         Node.run(Path.of(args[0]), MACHINE);

@@ -20,7 +20,6 @@ final class Discovery {
 
     private Discovery() {}
 
-    // @start region=cache
     static void cache(VersionedMap<String> map, Consumer<Map<String, Versioned<String>>> update)
             throws InterruptedException, ExecutionException {
         Map<String, Versioned<String>> known = Map.of("none", new Versioned<>(0, "")); // Differs from any result.
@@ -29,9 +28,7 @@ final class Discovery {
             update.accept(known);
         }
     }
-    // @end region=cache
 
-    // @start region=services
     static void register(Coordination cluster, String address) throws InterruptedException, ExecutionException {
         while (true) {
             try (Lease lease = cluster.lock("svc/" + address).acquire(LEASE)) {
@@ -50,9 +47,7 @@ final class Discovery {
                     .toList());
         }
     }
-    // @end region=services
 
-    // @start region=leader
     static Leadership lead(Coordination cluster, String address, Task task) {
         return cluster.lead("billing", role -> {
             try (Lease sign = cluster.lock("billing/" + address).acquire(LEASE)) {
@@ -68,5 +63,4 @@ final class Discovery {
                 .max(Comparator.comparing(held::get))
                 .map(name -> name.substring("billing/".length()));
     }
-    // @end region=leader
 }

@@ -17,7 +17,6 @@ import java.util.function.Consumer;
 
 /** Hands each mail to one of several workers, and to another worker if the first does not confirm it in time. */
 final class Outbox {
-    // @start region=claims
     private final TreeMap<Long, Mail> waiting = new TreeMap<>();
     private final TreeMap<Long, Mail> claimed = new TreeMap<>();
 
@@ -64,7 +63,6 @@ final class Outbox {
             return null;
         }
     }
-    // @end region=claims
 
     record NextMail() implements Query<Outbox, Optional<Long>> {
         @Override

@@ -10,7 +10,6 @@ import java.util.Optional;
 
 /** Pays once for each idempotency key that a caller has chosen. */
 final class Payments {
-    // @start region=pay
     enum Answer {
         PAID,
         NO_FUNDS,
@@ -47,7 +46,6 @@ final class Payments {
         String expired = "select account, key from request where expiry < ? order by expiry, account, key limit 10";
         db.update("delete from request where (account, key) in (" + expired + ")", context.time());
     }
-    // @end region=pay
 
     record Deposit(String account, long cents) implements Command<Sql, Void> {
         @Override

@@ -13,7 +13,6 @@ import java.util.TreeMap;
 
 /** Keeps the last change of each key in the order of the log, so that one watch can follow any number of keys. */
 final class Settings {
-    // @start region=changes
     private final TreeMap<String, Long> versions = new TreeMap<>();
     private final TreeMap<Long, Change> changes = new TreeMap<>();
 
@@ -42,7 +41,6 @@ final class Settings {
             return page.isEmpty() ? Optional.empty() : Optional.of(page);
         }
     }
-    // @end region=changes
 
     static final StateMachine<Settings> MACHINE = StateMachine.of(Settings::new)
             .command(1, Write.class)

@@ -20,7 +20,6 @@ final class Holds {
         }
     }
 
-    // @start region=timer
     private static void setTimer(Sql db, Context context) {
         db.optional(Long.class, "delete from timer returning number").ifPresent(context::cancel);
         db.optional(Instant.class, "select min(due) from hold")
@@ -50,7 +49,6 @@ final class Holds {
             return null;
         }
     }
-    // @end region=timer
 
     record AddCents(long id, long cents) implements Command<Sql, Void> {
         @Override

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-// @start region=regions
 /** Three regions with a node and a client in each. After 10 s, the leader's region fails. */
 final class Regions {
     static final Map<String, String> REGIONS = Map.of("n1", "america", "n2", "europe", "n3", "asia");
@@ -47,4 +46,3 @@ final class Regions {
         }
     }
 }
-// @end region=regions

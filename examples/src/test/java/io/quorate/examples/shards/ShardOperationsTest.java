@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the procedures of docs/scaling.md, with the default {@code replace-after}. */
+/** Follows the procedures in the package's Javadoc, with the default {@code replace-after}. */
 @Tag("search")
 @Timeout(600)
 class ShardOperationsTest {

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Runs the balancer configurations of docs/load-balancers.md, with only their addresses and ports replaced. The clients cannot reach the members
+ * Runs the balancer configurations of docs/clients.md, with only their addresses and ports replaced. The clients cannot reach the members
  * directly. Without the balancer, a test is skipped, or fails with {@code -Dnginx.required} or {@code -Dhaproxy.required}.
  */
 @Tag("process")
@@ -210,7 +210,7 @@ final class LoadBalancerTest {
 
     /** Starts or restarts the balancer. Unless {@code stray} is 0, the pool also has the node with that number. */
     private void startBalancer(String program, int stray) throws IOException {
-        String page = Repository.read(Repository.ROOT.resolve("docs/load-balancers.md"));
+        String page = Repository.read(Repository.ROOT.resolve("docs/clients.md"));
         String stanza = page.split("```" + program + "\n")[1].split("```")[0];
         if (stray > 0) {
             stanza = stanza.replaceFirst(

@@ -38,7 +38,25 @@ import org.junit.jupiter.api.Timeout;
  * database server, which the tests find out themselves. The class of the test needs a constructor without parameters,
  * because some tests also run it in another process. That process gets all system properties whose names begin with
  * {@code contract.}, so one of them can hold the address of a server. On Linux, tests also simulate a failure of the power
- * and a disk that refuses all writes. Elsewhere, they are skipped.
+ * and a disk that refuses all writes. Elsewhere, and on an in-memory file system, they are skipped.
+ *
+ * <p>Check your database's defaults against these requirements, which the contract tests:
+ *
+ * <ul>
+ *   <li>The database must not auto-commit in the middle of a large write.
+ *   <li>It must report corruption. Some databases silently drop everything after a bad checksum.
+ *   <li>It must free or reuse the space of removed entries.
+ *   <li>Its caches must be bounded: a process with a 64 MiB heap must handle a log and a snapshot of that size.
+ * </ul>
+ *
+ * <p>The contract may well miss a bug, so test these cases yourself:
+ *
+ * <ul>
+ *   <li>a missing sync of the types, a download or a snapshot's directory;
+ *   <li>corruption of the types, a draft or a previously listed snapshot;
+ *   <li>a {@code peekIdentity} that writes, and a second {@code close} that affects the directory's next user;
+ *   <li>off-heap caches, and a database server's syncs, checksums and disk usage.
+ * </ul>
  */
 public abstract class LogStorageContract extends SnapshotStorageContract {
     /**

@@ -31,6 +31,10 @@ import org.junit.jupiter.api.Test;
  * <p>{@link CoreCluster} also checks rules after every step. Decided entries agree, never change, and are durable on an
  * accept quorum. Promises survive restarts, and no round has two leaders. The simulator checks more rules. A core may
  * assume that its disk keeps all acknowledged writes.
+ *
+ * <p>A core's constructor must not raise the promise, and a named first leader must hear a quorum before it leads. Some
+ * tests judge quality rather than safety, such as the speed of a catch-up, and you may override those. The contract may
+ * well miss a bug, so try more random schedules with {@code -Dcontract.seeds=1000}, and also run the simulator.
  */
 public abstract class ProtocolContract extends ReconfigurationContract {
     /** Each entry that the leader accepts is decided by all nodes, in order. */

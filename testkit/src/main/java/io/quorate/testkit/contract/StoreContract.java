@@ -29,6 +29,26 @@ import org.junit.jupiter.api.Test;
  *
  * <p>If the store offers {@linkplain Store#pieces pieces}, each commit of that history also changes some of them.
  * The tests of rollbacks and migrations are skipped if {@link Store#rollback} returns false, those of reports without views.
+ *
+ * <p>Check your database's defaults against these requirements, which the contract tests:
+ *
+ * <ul>
+ *   <li>The database must not auto-commit, either when its buffer is full or when it is closed.
+ *   <li>A commit must sync, and must fail if the sync fails. A load that bypasses the write-ahead log must do the same by
+ *       the next commit.
+ *   <li>Creating or renaming a file requires a sync of its directory, and creating a directory requires a sync of its parent.
+ *   <li>The content and the position must be flushed together, or losing the write-ahead log separates them.
+ *   <li>A transaction must not be bound to one thread.
+ * </ul>
+ *
+ * <p>The contract may well miss a bug, so test these cases yourself:
+ *
+ * <ul>
+ *   <li>content without a position, which the store must refuse;
+ *   <li>files that change while the store is open, and writes and syncs of memory-mapped files;
+ *   <li>memory usage, of which the contract measures only the heap used by {@link Store#pieces}.
+ * </ul>
+ *
  * @param <S> the type of the state
  */
 public abstract class StoreContract<S> extends ViewStoreContract<S> {

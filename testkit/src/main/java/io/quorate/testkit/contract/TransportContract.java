@@ -44,6 +44,30 @@ import org.junit.jupiter.api.Test;
  *     }
  * }
  * }</pre>
+ *
+ * <p>The contract sends up to 16,000 small frames at once and expects all of them to arrive, so bound your queues by bytes.
+ * If your maximum frame size is not 16 MiB, override {@code maxFrameBytes()}.
+ *
+ * <p>Four optional features need more than frames, either from your {@code Streams} or from your own {@code Transport}:
+ *
+ * <dl>
+ *   <dt>TLS
+ *   <dd>Streams require a certificate in every handshake, and implement {@code credentials}, {@code certificates} and
+ *       {@code certified}. For a secret, they ask a {@code CredentialSource} in {@code prepare} and {@code forVisit}. A
+ *       transport compares the {@code CertifiedName} with the other end's role and {@code Hello}, and implements
+ *       {@code Visitor.client}, {@code Visitor.administrator} and {@code Dialer.certified}.
+ *   <dt>Clients
+ *   <dd>Streams implement {@code isLocal} if clients and administrators on the node's machine should not need a
+ *       certificate. A transport implements {@code Dialer.forClients}, {@code Visitor.isClient} and
+ *       {@code Conversation.isDuplex}, and leaves the client limit to the {@code Reception}.
+ *   <dt>Failover after a crash
+ *   <dd>Streams throw a {@code ConnectException} from {@code connect} if, and only if, it is certain that no replica is
+ *       listening. A transport reports a lost connection immediately, and fails {@code probe} and its dialer with this
+ *       exception.
+ *   <dt>Groups on one port
+ *   <dd>Both accept addresses such as {@code host:port/7} ({@code HostPort.group}), and pass each connection to its
+ *       group's listener.
+ * </dl>
  */
 public abstract class TransportContract extends ConnectionContract {
     /** Frames arrive complete and in order, with the name and incarnation of the sender. */
