@@ -21,7 +21,16 @@ import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The application's own RocksDB, whose snapshots are checkpoints. */
+/**
+ * The application's own RocksDB, whose snapshots are checkpoints.
+ *
+ * <p>{@link #load} unpacks a checkpoint and copies its keys. It does not replace the directory, because the store must keep
+ * its own position, whereas a checkpoint contains the sender's.
+ *
+ * <p>A young cluster sends only its log to a new node. To exercise {@code load} in a test cluster, set
+ * {@code snapshots.margin-entries = 0} and run {@code admin snapshot} on every node. Then add a node and run
+ * {@code admin check}.
+ */
 final class CheckpointStore implements Store<Table> {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointStore.class);
 

@@ -77,7 +77,6 @@ final class Metadata {
         }
     }
 
-    // @start region=fence
     /** Returns a new fencing token, and makes all earlier tokens invalid. */
     record TakeOver() implements Command<Table, Long> {
         @Override
@@ -100,7 +99,6 @@ final class Metadata {
             return true;
         }
     }
-    // @end region=fence
 
     /** Refuses the unknown fields of a newer client before the log. In {@code apply}, they would stop all replicas. */
     static void checkFile(FileInfo file) {

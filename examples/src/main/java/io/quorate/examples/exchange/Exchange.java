@@ -125,7 +125,6 @@ final class Exchange {
         }
     }
 
-    // @start region=emit
     private void trade(Order incoming, Order resting, Context context) {
         int quantity = Math.min(incoming.left, resting.left);
         incoming.left -= quantity;
@@ -136,7 +135,6 @@ final class Exchange {
                         ? new Trade(incoming.id, resting.id, resting.price, quantity)
                         : new Trade(resting.id, incoming.id, resting.price, quantity));
     }
-    // @end region=emit
 
     private void remove(Order order, Context context) {
         open.remove(order.id);

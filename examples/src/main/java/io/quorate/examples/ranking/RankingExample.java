@@ -41,7 +41,6 @@ public final class RankingExample {
             replica.subscribe(0, this);
         }
 
-        // @start region=subscriber
         @Override
         public synchronized void applied(long index, Command<?, ?> command) {
             if (command instanceof Score score) {
@@ -62,7 +61,6 @@ public final class RankingExample {
             replica.subscribe(lastIndex, this);
             notifyAll();
         }
-        // @end region=subscriber
 
         /** Returns the players with most points first, once this copy contains the command at an index. */
         public synchronized List<String> players(long index) throws InterruptedException {

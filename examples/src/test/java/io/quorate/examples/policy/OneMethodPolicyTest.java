@@ -13,13 +13,11 @@ import org.junit.jupiter.api.Test;
 class OneMethodPolicyTest extends ReconfigurationPolicyContract {
     @Override
     protected ReconfigurationPolicy policy() {
-        // @start region=policy
         ReconfigurationPolicy usual = new BuiltInPolicy(Voters.AUTOMATIC);
         SimplePolicy sameProtocol =
                 (current, next, capabilities) -> next.protocol().equals(current.protocol())
                         ? usual.plan(current, next, capabilities)
                         : new Plan.Refuse("this cluster keeps its protocol; name " + current.protocol());
-        // @end region=policy
         return sameProtocol;
     }
 

@@ -5,11 +5,9 @@ import io.quorate.spi.disk.TableStorage;
 import io.quorate.testkit.contract.LogStorageContract;
 import java.nio.file.Path;
 
-// @start region=test
 class MvTablesTest extends LogStorageContract {
     @Override
     protected LogStorage open(Path directory) {
         return new TableStorage(directory, MvTables::new);
     }
 }
-// @end region=test

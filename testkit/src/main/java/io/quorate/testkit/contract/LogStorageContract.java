@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Timeout;
  * database server, which the tests find out themselves. The class of the test needs a constructor without parameters,
  * because some tests also run it in another process. That process gets all system properties whose names begin with
  * {@code contract.}, so one of them can hold the address of a server. On Linux, tests also simulate a failure of the power
- * and a disk that refuses all writes. Elsewhere, and on an in-memory file system, they are skipped.
+ * and a disk that refuses all writes. Elsewhere, they are skipped. The power failure needs a file system on a real disk.
  *
  * <p>Check your database's defaults against these requirements, which the contract tests:
  *
