@@ -89,7 +89,7 @@ final class TransportsTest {
         assertThat(run("admin", "anna", "check")).isZero();
     }
 
-    /** Follows "Change the transport" in docs/operations.md, there and back. */
+    /** Follows "Change the transport" in docs/grpc.md, there and back. */
     @Test
     void aStoppedClusterContinuesOnAnotherTransport() throws IOException {
         makeCertificates();

@@ -23,7 +23,8 @@ final class EntrySelection {
             names = "--since",
             paramLabel = "TIME",
             converter = TimeConverter.class,
-            description = "Only entries of this date or later, such as 2026-03-01T14:30:00Z. Implies --details.")
+            description = "Only entries of this date or later. A time needs an offset, as in 2026-03-01T14:30:00Z or"
+                    + " \"2026-03-01 15:30 +0100\". Implies --details.")
     private Instant since;
 
     @Option(
@@ -36,7 +37,8 @@ final class EntrySelection {
     @Option(
             names = "--command",
             paramLabel = "NAME",
-            description = "Only commands whose class has this simple name. Implies --details.")
+            description = "Only commands whose class has this simple name, except those of timers: the log has only a"
+                    + " timer's number. Implies --details.")
     private String command;
 
     boolean hasDetails() {

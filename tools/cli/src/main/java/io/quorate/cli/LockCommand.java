@@ -29,6 +29,13 @@ import picocli.CommandLine.Spec;
                     + " command and all its descendants have ended. If the lease is lost or this program gets SIGTERM, they"
                     + " get SIGTERM, and then SIGKILL. After kill -9 of this program, the command continues, and the lock"
                     + " goes to the next candidate when the lease has ended.",
+            "",
+            "SIGUSR1, SIGUSR2 and similar signals are passed on to the command alone. If only the command gets SIGKILL, or"
+                    + " exits with 137, the lock is held until its descendants have ended, so use setsid for a daemon that"
+                    + " does not need the lock.",
+            "",
+            "After Ctrl-Z, all processes continue, because a suspended holder would lose its lease. A command that reads the"
+                    + " terminal from the background waits for fg and keeps the lock, although the shell shows it as running.",
             ""
         },
         exitCodeListHeading = "%nExit codes, besides that of the command:%n",

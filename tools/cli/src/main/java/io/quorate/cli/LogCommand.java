@@ -104,7 +104,23 @@ final class LogCommand extends CommandGroup {
     @Command(
             name = "entries",
             description =
-                    "Shows single entries, one line each. Compare the lines of two nodes to see where their logs differ.")
+                    "Shows single entries, one line each. Compare the lines of two nodes to see where their logs differ.",
+            footerHeading = "%nHow to read the details:%n",
+            footer = {
+                "An entry with failed or refused had no effect. The output does not mark the ignored commands of a removed"
+                        + " node or an expired session.",
+                "",
+                "A command that was sent again can appear twice, with the same proposal, or the same session and sequence."
+                        + " It was applied at most once.",
+                "",
+                "The last entries are often not known to be decided. Another leader may replace such an entry.",
+                "",
+                "Old commands are shown with the newest names and types. If these types have been edited, the values may"
+                        + " be wrong.",
+                "",
+                "If the node has removed old entries, the first remaining ones have no date, and --since and --until"
+                        + " leave them out."
+            })
     int entries(@Mixin Node node, @Mixin EntrySelection selection) {
         if (selection.hasDetails()) {
             return search(node, new EntrySearch(line(), selection, json));

@@ -5,16 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
+import io.quorate.Quorate;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the file with which docs/reference/configuration.md begins. */
+/** Checks the file with which docs/reference/configuration.md begins, and those to which docs/disaster.md links. */
 class ProductionFileTest {
     @TempDir
     private Path directory;
@@ -50,5 +54,20 @@ class ProductionFileTest {
                 .filter(warning -> !warning.startsWith("the file system here is")) // Depends on the machine.
                 .toList();
         assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"saved.conf", "copy.conf"})
+    void theFilesForPointInTimeRecoveryAreValid(String name) {
+        Config directories = ConfigFactory.parseMap(Map.of(
+                "quorate.storage-file.directory", directory.resolve("log").toString(),
+                "quorate.state.directory", directory.resolve("log/state").toString()));
+
+        assertThat(Quorate.check(directories.withFallback(example(name)).withFallback(example("long-log.conf"))))
+                .isEmpty();
+    }
+
+    private static Config example(String name) {
+        return Quorate.read(Path.of("../../examples/conf", name));
     }
 }

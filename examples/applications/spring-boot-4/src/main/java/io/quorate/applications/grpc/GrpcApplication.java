@@ -29,7 +29,6 @@ public class GrpcApplication {
         return Executors.newFixedThreadPool(THREADS);
     }
 
-    // @start region=service
     @Bean
     GrpcService quorateService() {
         return new GrpcService();
@@ -39,7 +38,6 @@ public class GrpcApplication {
     ServerBuilderCustomizer<NettyServerBuilder> threads(ExecutorService pool) {
         return server -> GrpcService.setExecutor(server, pool);
     }
-    // @end region=service
 
     @Bean
     ServerBuilderCustomizer<NettyServerBuilder> limits() {

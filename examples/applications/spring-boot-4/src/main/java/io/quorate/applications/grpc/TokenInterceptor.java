@@ -15,11 +15,9 @@ record TokenInterceptor(String token) implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        // @start region=skip
         if ("quorate.Transport".equals(call.getMethodDescriptor().getServiceName())) {
             return next.startCall(call, headers);
         }
-        // @end region=skip
         if (!isValid(headers.get(HEADER))) {
             call.close(Status.UNAUTHENTICATED.withDescription("the token is missing or wrong"), new Metadata());
             return new ServerCall.Listener<>() {};
