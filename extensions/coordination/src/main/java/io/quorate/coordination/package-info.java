@@ -4,5 +4,14 @@
  *
  * <p>A process that is not a member, such as a worker, uses the same objects through a {@link io.quorate.api.Client}: see
  * {@link io.quorate.coordination.Coordination#of(io.quorate.api.Client)}.
+ *
+ * <p>Listings and prefix watches have these limits:
+ *
+ * <ul>
+ *   <li>A removal makes a prefix watch download the remaining entries' versions. The watch delivers nothing while more than 1 MiB
+ *       changes per round trip, and a timeout discards its download.
+ *   <li>After a node has loaded a snapshot, {@code listLocks} and {@code watchLocks} may propose one command without an effect. A
+ *       client that has only query rights must wait for the next renewal instead.
+ * </ul>
  */
 package io.quorate.coordination;

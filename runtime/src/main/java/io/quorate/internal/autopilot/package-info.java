@@ -21,5 +21,17 @@
  *   <li>When faults end, it reaches the wanted number of usable voters if enough nodes work, and then rests.
  *   <li>No plan is stored. Each step is useful alone, so the next leader continues from the configuration.
  * </ol>
+ *
+ * <p>The rules have these limits:
+ *
+ * <ul>
+ *   <li>The autopilot does not replace a voter whose link works half the time. It also keeps a degraded or hung voter if replacing
+ *       it would make a zone outage more dangerous.
+ *   <li>To replace a voter with a node of the same name or address, the autopilot first removes the voter. If the leader changes
+ *       before the node is added, the node gets a vote only if there are fewer voters than {@code autopilot.voters}.
+ *   <li>The autopilot adds and promotes only nodes that set {@code autopilot.voters}. If the files differ, the leader's
+ *       {@code voters} and {@code replace-after} apply.
+ *   <li>With flexible quorums, the autopilot does not change the voters.
+ * </ul>
  */
 package io.quorate.internal.autopilot;

@@ -13,5 +13,11 @@
  * addresses ({@code AddressSearch}). It connects there only if the member itself answers. Then it asks the leader
  * to adopt the new address ({@code ChangeDriver.adopt}). In this way, a cluster finds itself again after all nodes have
  * moved.
+ *
+ * <p>If a moved node restarts before it has written anything, a member that has missed the move may keep the old process.
+ * {@code update-address} forces the moved node to write.
+ *
+ * <p>A replica that halts because its log differs keeps its decided entries. If the others are in a new epoch, it first drops the
+ * trailing entries that it does not know to be decided.
  */
 package io.quorate.internal.peers;

@@ -16,6 +16,9 @@ import java.util.function.Consumer;
  *
  * <p>The JVM lets no program catch QUIT, and ignores PIPE itself. It survives both. It uses USR2 only for the sampler of
  * its flight recorder.
+ *
+ * <p>If its process group receives two different signals almost simultaneously, {@code lock} can mistake one for a signal to itself
+ * alone, and signal the command again.
  */
 final class Signals {
     /** What a signal asks for. */

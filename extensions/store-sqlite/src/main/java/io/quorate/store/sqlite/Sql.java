@@ -32,6 +32,33 @@ import java.util.Optional;
  * <p>A command may catch only the first. A mistake fails the command even if it is caught: with {@code failingAlone}, the
  * command has no effect, and otherwise the replica applies no further commands. A database failure degrades the replica, unless
  * it occurs in a report's view. A mistake in a read fails only that read.
+ *
+ * <h2>Functions</h2>
+ *
+ * <p>Statements may use SQLite's core, date, mathematical, JSON, aggregate and window functions, except for those that the manual
+ * lists as refused. A function that a later version of the library adds is refused. These extensions from {@code sqlite-jdbc} are
+ * allowed:
+ *
+ * <ul>
+ *   <li>{@code atn2}, {@code cot}, {@code coth}, {@code square}, {@code stdev}, {@code variance}, {@code leftstr},
+ *       {@code rightstr}, {@code reverse}, {@code strfilter}, {@code charindex}, {@code proper}, {@code difference}, {@code fts5},
+ *       {@code fts5_insttoken}, {@code rtreedepth} and {@code rtreenode}.
+ *   <li>{@code replicate}, {@code padl}, {@code padr} and {@code padc}. The result may take at most a quarter of the heap. Beyond
+ *       that, a read fails, and a command stops this replica until it has more heap.
+ *   <li>{@code fts5_locale} and {@code rtreecheck}, but not with {@code failingAlone}.
+ * </ul>
+ *
+ * <h2>Rebuilt indexes</h2>
+ *
+ * <p>In a few cases, SQLite writes keys into an index that do not match the rows. Quorate then rebuilds the index after the
+ * statement, which reads the whole table. The usual case is an index that passes a column to {@code json_array},
+ * {@code json_object}, {@code json_quote}, {@code json_set} or a similar function, directly or through a generated column. Such an
+ * index is rebuilt after each statement that may write the result of a JSON function into the column. To avoid that, pass the JSON
+ * as a value, or wrap the column in the index, as in {@code json_array(json(doc))}. Indexes over {@code json_extract}, {@code ->}
+ * and {@code ->>} are not affected.
+ *
+ * <p>A rebuilt unique index can turn out to contain a duplicate key, for instance from {@code '[1]'} and {@code json('[1]')}. With
+ * {@code failingAlone}, the command then fails. Without it, both rows stay, and each node logs a warning.
  */
 public final class Sql {
     private final Transaction transaction;
