@@ -31,6 +31,7 @@ import io.quorate.internal.messages.RemoteRequest.Pull;
 import io.quorate.internal.messages.RemoteRequest.Watch;
 import io.quorate.spi.Reception;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -123,6 +124,17 @@ class ClientServerTest extends ConfCase {
         }
     }
 
+    /** Keeps the applier busy until {@link #release} completes. */
+    record Held() implements Query<Notes, Boolean> {
+        static volatile CompletableFuture<?> release;
+
+        @Override
+        public Boolean ask(Notes notes) {
+            release.join();
+            return true;
+        }
+    }
+
     private static final StateMachine<Notes> MACHINE = StateMachine.of(Notes::new)
             .command(1, Note.class)
             .command(2, Forbidden.class)
@@ -130,6 +142,7 @@ class ClientServerTest extends ConfCase {
             .query(4, Longer.class)
             .command(5, Stamp.class, Stamp.CODEC)
             .command(6, Page.class)
+            .query(7, Held.class)
             .version(2);
     private static final RequestFormats FORMATS = RequestFormats.of(MACHINE);
     private static final Note NOTE = new Note("text", Map.of("a", List.of("b", "c")), null);
@@ -144,8 +157,8 @@ class ClientServerTest extends ConfCase {
                 node = reception;
             }
         }));
-        String rights = "clients.allow { writer = [Note, Stamp, Page, Blank, Longer, subscribe], reader = [Blank],"
-                + " anonymous = [] }";
+        String rights = "clients.allow { writer = [Note, Stamp, Page, Blank, Longer, Held, subscribe],"
+                + " reader = [Blank], anonymous = [] }";
         replica = builder().start(file(withLines(rights, String.join("\n", lines))), MACHINE);
         while (!replica.status().canServe()) {
             settle();
@@ -400,6 +413,24 @@ class ClientServerTest extends ConfCase {
         watcher.send(List.of(new Watch(66, 0, bytes(new Longer(1)))));
         replica.propose(NOTE).join().orThrow();
         assertThat(watcher.answerTo(66).join()).isInstanceOf(Value.class);
+    }
+
+    @Test
+    void anAnswerDoesNotWaitForASlowQueryOfTheSameFrame() {
+        serve();
+        FakeClient client = admitted("writer");
+        Held.release = new CompletableFuture<>();
+        try {
+            client.send(List.of(new Ask(1, 0, false, bytes(new Longer(0))), new Ask(2, 0, false, bytes(new Held()))));
+
+            assertThat(client.answerTo(1))
+                    .succeedsWithin(Duration.ofSeconds(30))
+                    .isInstanceOf(Value.class);
+            assertThat(client.answerTo(2)).isNotDone();
+        } finally {
+            Held.release.complete(null);
+        }
+        assertThat(client.answerTo(2).join()).isInstanceOf(Value.class);
     }
 
     @Test
