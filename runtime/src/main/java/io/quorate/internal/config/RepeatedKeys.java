@@ -3,15 +3,22 @@ package io.quorate.internal.config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.parser.ConfigDocument;
 import com.typesafe.config.parser.ConfigDocumentFactory;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Finds a key that a file contains twice. In HOCON the last value wins. This hides a common mistake: a line of
+ * Finds a key that a file contains twice. The last value wins, which hides a common mistake: a line of
  * {@code members} is copied, and its name is not changed.
  */
 final class RepeatedKeys {
@@ -34,18 +41,33 @@ final class RepeatedKeys {
      *     count
      */
     static boolean inItsFile(String key, ConfigOrigin origin) {
+        ConfigSyntax syntax = FileParser.syntax(ConfigurationText.fileOf(origin).orElse(""));
+        ConfigParseOptions options = ConfigParseOptions.defaults().setSyntax(syntax);
         try {
-            return ConfigurationText.of(origin)
-                    .filter(file -> isTwice(key, ConfigDocumentFactory.parseString(file.text(), options(origin))))
-                    .isPresent();
-        } catch (ConfigException e) {
+            Optional<ConfigurationText> file = ConfigurationText.of(origin);
+            if (file.isEmpty()) {
+                return false;
+            }
+            return syntax == ConfigSyntax.PROPERTIES
+                    ? isTwiceInProperties(key, file.get().text())
+                    : isTwice(key, ConfigDocumentFactory.parseString(file.get().text(), options));
+        } catch (ConfigException | IOException e) {
             return false;
         }
     }
 
-    private static ConfigParseOptions options(ConfigOrigin origin) {
-        return ConfigParseOptions.defaults()
-                .setSyntax(FileParser.syntax(ConfigurationText.fileOf(origin).orElse("")));
+    private static boolean isTwiceInProperties(String key, String text) throws IOException {
+        List<Object> keys = new ArrayList<>();
+        new Properties() {
+            private static final long serialVersionUID = 1;
+
+            @Override
+            public synchronized Object put(Object name, Object value) {
+                keys.add(name);
+                return super.put(name, value);
+            }
+        }.load(new StringReader(text));
+        return Collections.frequency(keys, String.join(".", ConfigUtil.splitPath(key))) > 1;
     }
 
     /**

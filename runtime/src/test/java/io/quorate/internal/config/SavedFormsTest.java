@@ -79,6 +79,22 @@ class SavedFormsTest extends ConfCase {
                         assertThat(plain(problem)).contains("sessions.max: 'x'").endsWith("a.properties: 2"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            quorate.members.n1=b:2                      | true
+            quorate.members.n1 : b:2                    | true
+            quorate.members.\\~  n1 b:2                  | true
+            quorate.members.n11=b:2                     | false
+            !quorate.members.n1=b:2                     | false
+            other=\\~quorate.members.n1=b:2              | false
+            """)
+    void aMemberListedTwiceInAPropertiesFileIsFound(String lines, boolean isTwice) throws IOException {
+        Path file = save("a.properties", "quorate.node=n1\nquorate.members.n1=a:1\n" + lines.replace('~', '\n'));
+
+        assertThat(plain(builder().check(Quorate.read(file))).contains("n1 is listed twice"))
+                .isEqualTo(isTwice);
+    }
+
     @Test
     void aFileInUtf16HasTheSameChecksAndPlaces() throws IOException {
         Path twice = save("n1.conf", withLines("members.n1 = \"b:2\""), "UTF-16");
