@@ -11,14 +11,9 @@ open module io.quorate {
     requires com.google.common;
 
     exports io.quorate;
-    // These packages contain published types.
+    // These packages contain AdminClient and ChangeRequest, which are documented.
     exports io.quorate.internal.admin;
-    exports io.quorate.internal.catchup;
     exports io.quorate.internal.change;
-    exports io.quorate.internal.config;
-    exports io.quorate.internal.data;
-    exports io.quorate.internal.session;
-    exports io.quorate.internal.state;
 
     uses io.quorate.spi.plugin.Dialer;
     uses io.quorate.spi.plugin.Plugin;

@@ -118,13 +118,13 @@ public final class Quorate {
     }
 
     /**
-     * Returns a replica builder with additional plugins. {@link #builder} offers more.
+     * Returns a builder with additional plugins. It is short for {@code builder().with(plugins)}.
      *
      * @param plugins added to the plugins on the class path; may be empty
      * @return the builder
      */
-    public static ReplicaBuilder with(Plugin... plugins) {
-        return ReplicaBuilder.DEFAULT.with(plugins);
+    public static QuorateBuilder with(Plugin... plugins) {
+        return builder().with(plugins);
     }
 
     /**

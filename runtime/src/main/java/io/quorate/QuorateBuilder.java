@@ -6,6 +6,7 @@ import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.config.Overrides;
 import io.quorate.internal.config.ReplicaBuilder;
+import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.ReplicaObserver;
 import io.quorate.spi.plugin.Plugin;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ import java.util.function.UnaryOperator;
  * </pre>
  *
  * <p>A <em>component</em> is one of the types that plugins create: {@link io.quorate.spi.LogStorage},
- * {@link io.quorate.spi.Transport}, {@link io.quorate.spi.ProtocolFactory}, {@link io.quorate.spi.ElectionFactory} and
+ * {@link io.quorate.spi.Transport}, {@link ProtocolFactory}, {@link io.quorate.spi.ElectionFactory} and
  * {@link io.quorate.spi.ReconfigurationPolicy}. Components are also created to check a configuration, so creating one must not
  * open anything. No argument may be null.
  */
@@ -165,9 +166,21 @@ public final class QuorateBuilder {
     }
 
     /**
-     * Returns the same choices in the form that {@link Quorate#with Quorate.with} returns. The operator commands use it.
+     * Creates a protocol with its default settings, without a replica, for instance for the testkit's simulator.
+     *
+     * @param name the protocol's name, as in a configuration file
+     * @return the factory of its cores
+     * @throws io.quorate.api.ConfigurationException if no plugin provides this protocol
+     */
+    public ProtocolFactory protocol(String name) {
+        return internal.protocol(name);
+    }
+
+    /**
+     * Returns the same choices in the form that Quorate's own tools use. It may change in any release.
      *
      * @return the runtime's builder
+     * @hidden
      */
     public ReplicaBuilder internal() {
         return internal;

@@ -117,7 +117,7 @@ public final class NodeProcesses implements AutoCloseable {
                         ConfigUtil.quoteString(home.resolve("data").toString()),
                         redis(List.of(name)).get(0)));
         if (running.isEmpty()) {
-            dialer = NodeDialer.of(Quorate.with(), file)
+            dialer = NodeDialer.of(Quorate.builder().internal(), file)
                     .orElseThrow(() -> new IllegalStateException("the transport of " + file + " admits no operator"));
         }
         start(name, KvNode.class, file.toString());

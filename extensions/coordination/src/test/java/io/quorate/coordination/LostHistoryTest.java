@@ -77,8 +77,8 @@ class LostHistoryTest {
         assertThat(numbers).as("plain indexes").allMatch(number -> number < 100);
         for (String data : List.of("first", "second")) {
             Path file = file("copy", data);
-            try (RestoredDirectory restored =
-                    new RestoredDirectory(Quorate.with().directory(file), backup, BackupFile.read(backup))) {
+            try (RestoredDirectory restored = new RestoredDirectory(
+                    Quorate.builder().internal().directory(file), backup, BackupFile.read(backup))) {
                 restored.restore();
             }
             try (Coordination node = Coordination.start(file)) {
@@ -98,7 +98,7 @@ class LostHistoryTest {
         lockOnSharedReplica("old");
         for (String data : List.of("first", "second")) {
             try (SurvivingDirectory survivor =
-                    SurvivingDirectory.open(Quorate.with().directory(file("shop", data)))) {
+                    SurvivingDirectory.open(Quorate.builder().internal().directory(file("shop", data)))) {
                 survivor.recover();
             }
             lockOnSharedReplica(data);
@@ -111,7 +111,7 @@ class LostHistoryTest {
     void anOperatorEndsALeaseOfARecoveredClusterByItsNumber() throws Exception {
         lockOnSharedReplica("old");
         try (SurvivingDirectory survivor =
-                SurvivingDirectory.open(Quorate.with().directory(file("shop", "old")))) {
+                SurvivingDirectory.open(Quorate.builder().internal().directory(file("shop", "old")))) {
             survivor.recover();
         }
         try (Replica<?> replica = Quorate.start(file("shop", "old"), SHARED);

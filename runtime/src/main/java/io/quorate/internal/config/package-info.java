@@ -8,8 +8,8 @@
  *        -> Wiring (one Guice injector per plugin) -> LocalReplica
  * </pre>
  *
- * <p>An application gets a {@code ReplicaBuilder} from {@code Quorate.with}, or uses one through {@code QuorateBuilder}. For
- * each start, it creates a {@code PartsFactory}, which runs these steps. {@code PartChoice} prefers the application's
+ * <p>An application uses a {@code ReplicaBuilder} through {@code Quorate} or {@code QuorateBuilder}. For
+ * each start, the builder creates a {@code PartsFactory}, which runs these steps. {@code PartChoice} prefers the application's
  * {@code Overrides} to the plugins in the file. With {@code QuorateModule}, {@code HostBindings} finds them in its injector.
  *
  * <p>A setting of the runtime, such as {@code snapshots.entries}, goes from {@code ReplicaSection.read} into

@@ -74,7 +74,7 @@ public abstract class ConfCase {
     }
 
     protected ReplicaBuilder builder() {
-        return Quorate.with(plugins.toArray(Plugin[]::new));
+        return Quorate.with(plugins.toArray(Plugin[]::new)).internal();
     }
 
     protected Replica<Sum> start(String text) {

@@ -30,7 +30,7 @@ final class IdleSectionsTest extends StorageCluster {
         protocol = "omnipaxos";
         Config plain = config(1, storage("file", "log") + settings);
         for (Config config : List.of(plain, plain.withFallback(ConfigFactory.defaultReferenceUnresolved()))) {
-            assertThat(Quorate.with().risks(config))
+            assertThat(Quorate.builder().internal().risks(config))
                     .noneMatch(problem ->
                             problem.key().contains(".tls.") || problem.key().contains("max-application"))
                     .filteredOn(problem -> problem.text().contains("has no effect"))
@@ -45,7 +45,7 @@ final class IdleSectionsTest extends StorageCluster {
     void theTlsSettingsOfTheFormerTransportGetAWarning(String before, String now) {
         String settings =
                 storage("file", "log") + "transport = " + now + ", transport-" + before + ".tls.directory = certs";
-        assertThat(Quorate.with().risks(config(1, settings)))
+        assertThat(Quorate.builder().internal().risks(config(1, settings)))
                 .filteredOn(problem -> problem.text().contains("has no effect"))
                 .extracting(Problem::key)
                 .containsExactly("quorate.transport-" + before);
@@ -56,7 +56,7 @@ final class IdleSectionsTest extends StorageCluster {
     void acceptedPlaintextGetsOneWarningIfItsTransportRuns(String chosen, String section, int warnings) {
         String settings =
                 storage("file", "log") + "transport = " + chosen + ", transport-" + section + ".tls.plain = Accepted";
-        assertThat(Quorate.with().risks(config(1, settings)))
+        assertThat(Quorate.builder().internal().risks(config(1, settings)))
                 .filteredOn(problem -> problem.text().contains("connections without TLS are accepted"))
                 .hasSize(warnings);
     }
@@ -64,7 +64,8 @@ final class IdleSectionsTest extends StorageCluster {
     @Test
     void anotherTransportGetsAWarningAboutTls() {
         String settings = "transport = unix, transport-unix.directory = sockets, transport-tcp.tls.directory = certs";
-        assertThat(Quorate.with()
+        assertThat(Quorate.builder()
+                        .internal()
                         .risks(config(1, storage("file", "log") + settings))
                         .toString())
                 .contains("may serve without TLS");

@@ -189,7 +189,8 @@ final class StorageInMemoryTest extends StorageCluster {
     @ValueSource(strings = {"raft", "omnipaxos"})
     void theCheckWarnsAndUnsafeSettingsAreRefused(String chosen) {
         protocol = chosen;
-        assertThat(Quorate.with().risks(config(1, MEMORY)).toString()).contains("the loss of a majority");
+        assertThat(Quorate.builder().internal().risks(config(1, MEMORY)).toString())
+                .contains("the loss of a majority");
         assertThat(Quorate.check(config(1, MEMORY + ", state.directory = state"))
                         .toString())
                 .contains("a state in a database");
@@ -217,7 +218,8 @@ final class StorageInMemoryTest extends StorageCluster {
     void aBackupIsNotRestoredIntoMemory() throws IOException {
         Path file = Files.writeString(
                 root.resolve("n1.conf"), config(1, MEMORY).root().render());
-        assertThatThrownBy(() -> Quorate.with().directory(file)).hasMessageContaining("keeps nothing while");
+        assertThatThrownBy(() -> Quorate.builder().internal().directory(file))
+                .hasMessageContaining("keeps nothing while");
     }
 
     record Large(byte[] ballast) implements Command<Sum, Long> {

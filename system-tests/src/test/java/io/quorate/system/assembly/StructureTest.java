@@ -175,8 +175,8 @@ class StructureTest {
     }
 
     /**
-     * Only the examples that operate a cluster use the client for administrators. All may use the builder that
-     * {@code Quorate.with} returns.
+     * Only the examples that operate a cluster use the client for administrators. The launcher also asks the runtime's
+     * builder for a protocol's usual spelling.
      */
     @Test
     void applicationsDoNotUseTheInsideOfAReplica() {

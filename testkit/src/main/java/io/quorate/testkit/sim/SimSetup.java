@@ -52,6 +52,37 @@ public record SimSetup(
     public static final long SEED_WITHOUT_SUBSCRIBERS = 6;
 
     /**
+     * Creates a setup. This constructor and the next four accessors are declared only to hide their internal types.
+     *
+     * @hidden
+     */
+    public SimSetup {}
+
+    /** @hidden */
+    @Override
+    public ReplicaLimits limits() {
+        return limits;
+    }
+
+    /** @hidden */
+    @Override
+    public SnapshotPolicy snapshots() {
+        return snapshots;
+    }
+
+    /** @hidden */
+    @Override
+    public TransferSettings transfers() {
+        return transfers;
+    }
+
+    /** @hidden */
+    @Override
+    public SessionBounds sessions() {
+        return sessions;
+    }
+
+    /**
      * Nodes and protocols for later changes of the cluster.
      *
      * @param spares the number of nodes with empty directories that wait to join; their numbers follow those of the
@@ -223,6 +254,7 @@ public record SimSetup(
      * @param policy the times of snapshots
      * @param how the settings for copying snapshots
      * @return a new setup
+     * @hidden
      */
     public SimSetup withSnapshots(SnapshotPolicy policy, TransferSettings how) {
         return new SimSetup(
@@ -285,6 +317,7 @@ public record SimSetup(
      *
      * @param bounds the limits of every node
      * @return a new setup
+     * @hidden
      */
     public SimSetup withSessions(SessionBounds bounds) {
         return new SimSetup(

@@ -91,7 +91,7 @@ final class BuilderCommandsTest {
             replica.read(counter -> counter.sum).join().orThrow();
         }
         QuorateBuilder builder = Quorate.builder().replace(LogStorage.class, () -> {
-            LogStorage real = Quorate.with().directory(file).storage();
+            LogStorage real = Quorate.builder().internal().directory(file).storage();
             return proxy(LogStorage.class, (self, method, arguments) -> {
                 Object result = method.invoke(real, arguments);
                 return result instanceof EntryBlock block ? EntryBlock.of(block.kind(0), 4711, new byte[0]) : result;

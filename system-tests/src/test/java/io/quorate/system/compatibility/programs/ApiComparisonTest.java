@@ -135,7 +135,7 @@ class ApiComparisonTest {
                 compile("public List<? extends io.quorate.internal.x.Hidden[]> m() { return null; }", HIDDEN)) {
             PublishedTypes published = new PublishedTypes(build, manual());
 
-            assertThat(published.exposedInternals()).containsOnlyKeys("io.quorate.internal.x.Hidden");
+            assertThat(published.exposedInternals().values()).containsExactly(List.of("io.quorate.internal.x.Hidden"));
             assertThat(published.hides("io.quorate.internal.x.Hidden")).isTrue();
         }
     }

@@ -10,6 +10,7 @@ import java.lang.reflect.Type;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ final class PublishedTypes {
     private static final Set<String> DOCUMENTED_INTERNALS =
             Set.of("io.quorate.internal.admin.AdminClient", "io.quorate.internal.change.ChangeRequest");
 
-    /** The manual's programs call this method, although it returns an internal type. */
+    /** The manual's programs call this method, although it returns an internal type in 0.9.0. */
     private static final String WITH = "io.quorate.Quorate.with";
 
     /** This method is public only because {@code cli} calls it. The manual has its name as an ordinary word. */
@@ -47,7 +48,7 @@ final class PublishedTypes {
     private final Build build;
     private final Manual manual;
     private final SortedMap<String, Class<?>> types = new TreeMap<>();
-    private final SortedMap<String, String> exposedInternals = new TreeMap<>();
+    private final Map<Member, List<String>> exposedInternals = new LinkedHashMap<>();
     private final Deque<Class<?>> unexplored = new ArrayDeque<>();
 
     PublishedTypes(Build build, Manual manual) {
@@ -68,8 +69,8 @@ final class PublishedTypes {
         return List.copyOf(types.values());
     }
 
-    /** Returns the internal types that the members of documented types outside {@code internal} name, each with such a member. */
-    Map<String, String> exposedInternals() {
+    /** Returns the accessible members of documented types outside {@code internal} that name internal types, with those types. */
+    Map<Member, List<String>> exposedInternals() {
         return exposedInternals;
     }
 
@@ -127,7 +128,7 @@ final class PublishedTypes {
                                 .anyMatch(component -> component.getAccessor().equals(member)));
     }
 
-    private static boolean isInternal(String name) {
+    static boolean isInternal(String name) {
         return name.contains(".internal.");
     }
 
@@ -184,7 +185,9 @@ final class PublishedTypes {
         }
         for (Member member : declaredMembers(owner)) {
             if (isAccessible(member.getModifiers()) && (owner == type || !(member instanceof Constructor))) {
-                internalsIn(type, member).forEach(internal -> exposedInternals.put(internal, declaration(member)));
+                if (!internalsIn(type, member).isEmpty()) {
+                    exposedInternals.put(member, internalsIn(type, member));
+                }
                 if (documents(type, member)) {
                     namesIn(signature(member)).forEach(this::add);
                 }

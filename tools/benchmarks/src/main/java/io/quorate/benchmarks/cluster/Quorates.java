@@ -89,7 +89,8 @@ public record Quorates(String name, Config settings) implements Candidate {
 
     /** Throws a {@link io.quorate.api.ConfigurationException} if a node would refuse the settings. Starts nothing. */
     public void check() {
-        Quorate.with()
+        Quorate.builder()
+                .internal()
                 .risks(config(new NodeSpec(1, List.of(1), Path.of("bench", "n1").toAbsolutePath(), true)));
     }
 

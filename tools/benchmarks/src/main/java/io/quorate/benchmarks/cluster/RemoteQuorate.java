@@ -52,7 +52,7 @@ public record RemoteQuorate(String name, Quorates plain) implements Candidate {
     public Optional<Connection> connect(NodeSpec entry) {
         Clients clients = Clients.to(entry.address(entry.number())).deadline(DEADLINE);
         if (!plain.transport().equals("tcp")) {
-            clients = clients.dialer(NodeDialer.of(Quorate.with(), nodes().config(entry))
+            clients = clients.dialer(NodeDialer.of(Quorate.builder().internal(), nodes().config(entry))
                     .orElseThrow(
                             () -> new IllegalStateException("the transport " + plain.transport() + " has no clients")));
         }
