@@ -82,6 +82,7 @@ record Answer(Outcome outcome, boolean isError, String text, Map<String, ?> valu
     /** Returns the comparison of the members' states. */
     static Answer of(StateCheck check) {
         TextTable table = new TextTable("member", "state at index " + check.index());
+        table.alignLeft();
         Map<String, Object> digests = new LinkedHashMap<>();
         check.digests().forEach((node, digest) -> {
             table.row(node.text(), digest.isEmpty() ? "no answer" : digest);

@@ -11,6 +11,8 @@ public final class TextTable {
     /** The rows. An empty one is a line. */
     private final List<List<String>> rows = new ArrayList<>();
 
+    private boolean alignsNumbers = true;
+
     /**
      * Creates a table without rows.
      *
@@ -31,6 +33,11 @@ public final class TextTable {
             throw new IllegalArgumentException(cells.length + " cells under " + rows.get(0));
         }
         rows.add(List.of(cells));
+    }
+
+    /** Aligns all columns to the left, for cells that only look like numbers. */
+    void alignLeft() {
+        alignsNumbers = false;
     }
 
     /** Draws a line below the last row. */
@@ -56,7 +63,7 @@ public final class TextTable {
             List<String> row = rows.get(at);
             for (int i = 0; i < row.size(); i++) {
                 widths[i] = Math.max(widths[i], row.get(i).length());
-                numbers[i] |= at > 0 && i > 0 && row.get(i).matches("[0-9].*");
+                numbers[i] |= alignsNumbers && at > 0 && i > 0 && row.get(i).matches("[0-9].*");
             }
         }
         StringBuilder text = new StringBuilder();
