@@ -132,9 +132,13 @@ public final class StatusPublisher {
         aside(withCause(new Health(State.WAITING_FOR_MEMBERS, waitsFor)));
     }
 
+    /** Adds why the members cannot be reached, if that is known, to the description of a wait for them. */
+    public String withCause(String waitsFor) {
+        return unreachable.get().map(cause -> waitsFor + ". But " + cause).orElse(waitsFor);
+    }
+
     private Health withCause(Health health) {
-        Optional<String> cause = WITHOUT_PEERS.contains(health.state()) ? unreachable.get() : Optional.empty();
-        return cause.isPresent() ? new Health(health.state(), health.detail() + ". But " + cause.get()) : health;
+        return WITHOUT_PEERS.contains(health.state()) ? new Health(health.state(), withCause(health.detail())) : health;
     }
 
     /**

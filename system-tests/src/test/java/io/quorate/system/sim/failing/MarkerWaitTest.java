@@ -142,7 +142,10 @@ class MarkerWaitTest {
         cluster.until("the advice", () -> cluster.is(follower, State.STATE_MACHINE_BUSY));
         assertThat(cluster.health(follower).detail()).contains("the marker", "or upgrade " + leader);
         outcomes.values()
-                .forEach(outcome -> assertThat(cluster.done(outcome).join()).isInstanceOf(Outcome.Dropped.class));
+                .forEach(outcome -> assertThat(cluster.done(outcome).join())
+                        .isInstanceOf(Outcome.Dropped.class)
+                        .asString()
+                        .contains("the leader is " + leader + ", but commands wait for the marker"));
 
         outcomes.clear();
         proposeOnAll("bug");

@@ -7,6 +7,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.spi.Release;
 import io.quorate.spi.Transport;
+import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.List;
@@ -56,6 +57,10 @@ class IncompatibleMemberTest {
                 .contains(
                         "if this directory is the newest",
                         OWN + "n2 (Quorate 0.4.0), n3 (Quorate 0.2.0 or older): upgrade [n2, n3] to 0.9.0");
+        for (Operation request : List.of(cluster.propose("n1", "early"), cluster.read("n1"))) {
+            cluster.runUntil(() -> request.outcome().isPresent(), 30_000);
+            assertThat(request.outcome().orElseThrow()).asString().contains("Dropped", OWN + "n2 (Quorate 0.4.0)");
+        }
 
         cluster.restart("n2");
         awaitHealth(Health.State.SERVING);
