@@ -3,6 +3,7 @@ package io.quorate.internal.admin;
 import io.quorate.api.Change.Progress;
 import io.quorate.api.Change.Progress.Step;
 import io.quorate.api.Change.Result;
+import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.lanes.Guard;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Reception;
@@ -95,20 +96,41 @@ public final class AdminServer implements Reception {
     }
 
     private void serve(Visitor visitor, AdminRequest request) {
-        boolean onlyLooks = request instanceof AdminRequest.Status
-                || request instanceof AdminRequest.Releases
-                || request instanceof AdminRequest.Part
-                || request instanceof AdminRequest.Types
-                || (request instanceof AdminRequest.Change change && change.dryRun());
-        if (!onlyLooks) {
-            LOG.info(
-                    "administration request from {} at {}: {}",
-                    ForeignText.line(visitor.administrator().orElse("an unknown administrator")),
-                    ForeignText.line(visitor.place()),
-                    ForeignText.cut(request.toString()));
-        }
+        command(request)
+                .ifPresent(command -> LOG.info(
+                        "administration request from {} at {}: {}",
+                        ForeignText.line(visitor.administrator().orElse("an unknown administrator")),
+                        ForeignText.line(visitor.place()),
+                        ForeignText.cut(command)));
         replica.apply(request, progress -> report(visitor, progress))
                 .whenComplete((value, failure) -> end(visitor, failure == null ? value : refused(failure)));
+    }
+
+    /** Returns a request in the words of {@code quorate admin}; empty for one that is not worth a log line. */
+    private static Optional<String> command(AdminRequest request) {
+        if (request instanceof AdminRequest.Change change && !change.dryRun()) {
+            return Optional.of(command(change.request()));
+        } else if (request instanceof AdminRequest.Skip skip) {
+            return Optional.of("skip " + skip.index() + (skip.dryRun() ? " (dry run)" : ""));
+        } else if (request instanceof AdminRequest.Backup backup) {
+            return Optional.of(backup.local() ? "backup --local" : "backup");
+        } else if (request instanceof AdminRequest.Snapshot) {
+            return Optional.of("snapshot");
+        }
+        return request instanceof AdminRequest.Check ? Optional.of("check") : Optional.empty();
+    }
+
+    private static String command(ChangeRequest request) {
+        if (request instanceof ChangeRequest.AddLearner add) {
+            return "add-learner " + add.node();
+        } else if (request instanceof ChangeRequest.RemoveLearner remove) {
+            return "remove-learner " + remove.node();
+        } else if (request instanceof ChangeRequest.UpdateAddress update) {
+            return "update-address " + update.node() + " " + update.address();
+        } else if (request instanceof ChangeRequest.TransferLeadership transfer) {
+            return "transfer " + transfer.to();
+        }
+        return request.toString();
     }
 
     private static void report(Visitor visitor, Progress progress) {

@@ -15,9 +15,9 @@ public sealed interface ChangeRequest {
         /** Returns the parts that an operator chooses, because a log line is short. */
         @Override
         public String toString() {
-            return "Reconfigure[" + next.protocol() + ", voters " + next.voterIds() + ", learners "
+            return "reconfigure to " + next.protocol() + ", voters " + next.voterIds() + ", learners "
                     + next.learners().stream().map(Member::id).toList()
-                    + next.leader().map(leader -> ", led by " + leader).orElse("") + "]";
+                    + next.leader().map(leader -> ", led by " + leader).orElse("");
         }
     }
 

@@ -193,6 +193,7 @@ final class CertsTest {
                     .containsPattern("quorate admin --tls .*anna'? --connect \\S+ reconfigure --voters n1,n2 --retain");
             admin(0, nodes, "n1", "anna", "transfer", nodes.follower());
             assertThat(logged("administration request from anna at")).isEqualTo(1);
+            assertThat(logged(": transfer n")).isEqualTo(1);
             renewUnderLoad(nodes, end(status));
             assertThat(admin(0, nodes, "n1", "anna", "status")).doesNotContain("renew it");
         }
@@ -338,10 +339,10 @@ final class CertsTest {
                 .sum();
     }
 
-    private long logged(String begin) {
+    private long logged(String text) {
         synchronized (log) {
             return log.list.stream()
-                    .filter(event -> event.getFormattedMessage().startsWith(begin))
+                    .filter(event -> event.getFormattedMessage().contains(text))
                     .count();
         }
     }
