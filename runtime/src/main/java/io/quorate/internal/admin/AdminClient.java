@@ -163,9 +163,9 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
     }
 
     /**
-     * Describes what {@link #skip} would do: the entry, its date, and the origins whose reports are missing.
+     * Describes what {@link #skip} would do, and to which entry.
      *
-     * @throws IOException as for all calls; also if the node does not wait for such a report
+     * @throws IOException as for all calls; also if the entry cannot be skipped
      */
     public DryRun planSkip(long index) throws IOException {
         return ask(new AdminRequest.Skip(index, true), DryRun.class);

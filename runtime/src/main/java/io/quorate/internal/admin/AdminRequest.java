@@ -4,7 +4,7 @@ import io.quorate.internal.change.ChangeRequest;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Reception;
 
-/** A request of an admin client. The node logs its text. */
+/** A request of an admin client. */
 public sealed interface AdminRequest {
     /** Asks for the node's view of itself and of the other nodes. */
     record Status() implements AdminRequest {}
@@ -55,7 +55,7 @@ public sealed interface AdminRequest {
     record Check() implements AdminRequest {}
 
     /**
-     * Lets an entry that has thrown fail without the reports of origins that have ended. The answer is its index.
+     * Lets an entry fail that has no verdict yet. The answer is its index.
      *
      * @param index the entry at which the node waits
      * @param dryRun true if the answer is only a {@link io.quorate.internal.change.DryRun}
