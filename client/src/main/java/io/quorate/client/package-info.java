@@ -29,5 +29,22 @@
  * <p>If the state is in a database, your state machine's classes pull the driver into the client, although the client never opens a
  * database. The driver adds 12 MB for SQLite or 92 MB for RocksDB to the roughly 1.7 MB of {@code quorate-client} and its
  * libraries.
+ *
+ * <p>Note these rare cases:
+ *
+ * <ul>
+ *   <li>A client keeps 1,024 to 8,192 commands in flight, more on a longer link, if their result is {@code Void}, a
+ *       number, a boolean, an enum, a {@code UUID}, an {@code Instant}, a {@code Duration}, or a record of these. With
+ *       any other result, it keeps 256 to 2,048. Their total size is 1 MiB, or up to 4 MiB if the node has room, and
+ *       each command counts as at most 64 KiB.
+ *   <li>A node's unfinished uploads may take a quarter of {@code limits.pending-bytes}. Beyond that, the client retries
+ *       its request until the deadline. Only lease renewals overtake an upload, and a node drops an upload that stalls
+ *       for 3 s.
+ *   <li>A node's watches whose queries exceed 65,408 bytes may take an eighth of {@code limits.pending-bytes} in total.
+ *       A further one fails.
+ *   <li>To renew its leases, a client leaves a node that is busy with that client's own slow query, and retries the
+ *       query on the next node. After two such nodes, the query is {@code Dropped}. A single-node cluster renews no
+ *       leases until the query has finished.
+ * </ul>
  */
 package io.quorate.client;

@@ -34,5 +34,16 @@
  *
  * <p>In a type, only the text after {@code #} is compared. A line {@code accepted} is a change that the release accepts, and
  * a line {@code ran} is the fingerprint of a release that the directory has run.
+ *
+ * <h2>Rare cases</h2>
+ *
+ * <ul>
+ *   <li>The code that accepts an edit of an initial value accepts any initial value of that field.
+ *   <li>If an initial value comes from a setting or a clock, restarting with a different value only logs a warning. If
+ *       you have also edited a class that creates the empty state, that start may need {@code accepting}. The
+ *       build-time check refuses every change to an initial value.
+ *   <li>A remote client's future fails if two set elements, or two map keys, of its result differ only in components
+ *       that the client lacks.
+ * </ul>
  */
 package io.quorate.internal.shape;

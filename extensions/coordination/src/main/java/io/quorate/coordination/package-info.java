@@ -13,5 +13,16 @@
  *   <li>After a node has loaded a snapshot, {@code listLocks} and {@code watchLocks} may propose one command without an effect. A
  *       client that has only query rights must wait for the next renewal instead.
  * </ul>
+ *
+ * <p>Note these rare cases:
+ *
+ * <ul>
+ *   <li>After lost history, a new value can have an old version. Between two calls, {@code map.watch} notices that for
+ *       one reader per key, and for the 10,000 keys that its {@code Coordination} has read last. Behind your own
+ *       wrapper of {@code Client}, any watch can miss it.
+ *   <li>A node with {@code forwarding = false} can request a lock only while it is the leader. A pause of 0.5 s can
+ *       cost that node its own leases, unless you switch off failover after silence.
+ *   <li>An error inside the library, such as a brief heap shortage, can cost a lease.
+ * </ul>
  */
 package io.quorate.coordination;

@@ -40,5 +40,23 @@
  * members have it, the leader writes the switch to the log ({@code VersionSwitch}). A replica sends a command of this
  * version only after it has applied the switch. The command therefore follows the switch in the log, also after a
  * change of the leader.
+ *
+ * <h2>Rare cases</h2>
+ *
+ * <ul>
+ *   <li>Only the leader fires timers. If its state machine has failed or hangs, timers wait until another voter takes
+ *       over.
+ *   <li>After a restart of all nodes, commands wait until the leader has replayed its log. After any other leader
+ *       change, commands can overtake an application's very first {@code at} timers.
+ *   <li>If a member is down before a version switch, a command of the new version waits up to 2 s for its report, once
+ *       per node and switch. That node's other commands wait behind it.
+ *   <li>If the leader knows only two clocks, {@code context.date()} follows the earlier one. A single voter has only
+ *       its own clock.
+ *   <li>After a start, a node replays the entries after its newest snapshot. While commands keep arriving, it reads at
+ *       most 1 MiB of these entries between two syncs, so with slow syncs, an {@code admin snapshot} before the restart
+ *       helps.
+ *   <li>If an application declares events in a later version, a new cluster whose members all have that version applies
+ *       no command or timer before the switch. While a stopped member delays the switch, commands are {@code Dropped}.
+ * </ul>
  */
 package io.quorate.internal.apply;

@@ -33,5 +33,12 @@
  *       {@code voters} and {@code replace-after} apply.
  *   <li>With flexible quorums, the autopilot does not change the voters.
  * </ul>
+ *
+ * <p>Note these rare cases:
+ *
+ * <ul>
+ *   <li>A preferred node that has lagged as the leader leads again about ten seconds after catching up, or up to ten
+ *       minutes later if the load stays high. A node that remains too slow for the load stays a follower.
+ * </ul>
  */
 package io.quorate.internal.autopilot;

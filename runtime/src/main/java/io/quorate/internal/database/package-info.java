@@ -22,5 +22,12 @@
  *   <li>{@code DatabaseRetention} decides which entries the log keeps for other members.
  *   <li>{@code DatabaseSnapshots} exports and imports the database, with {@code StoreTraffic}, and has it read for a check.
  * </ul>
+ *
+ * <p>Note these rare cases:
+ *
+ * <ul>
+ *   <li>A replica applies an entry only once it is on the replica's own disk, so a slow disk delays that node's
+ *       answers.
+ * </ul>
  */
 package io.quorate.internal.database;

@@ -19,5 +19,12 @@
  * <p>{@code StatusPublisher} and {@code ReplicaMetrics} are the only parts here that other threads read. A metric reads
  * a counter or a volatile field, never the state of the loop or of the applier. For a value that only the loop knows,
  * the loop passes a copy to {@code ReplicaMetrics.tick}.
+ *
+ * <h2>Rare cases</h2>
+ *
+ * <ul>
+ *   <li>A replica with a full disk can still lead until its log needs a new segment, because a {@code LogStorage}
+ *       reports errors but not free space.
+ * </ul>
  */
 package io.quorate.internal.health;

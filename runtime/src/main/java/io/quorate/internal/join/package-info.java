@@ -41,5 +41,20 @@
  *
  * <p>A directory stores the types of a release only when it takes part, so that a refused release cannot lock out the right
  * one. It also stores those of the other members, because its log gets their commands.
+ *
+ * <h2>Rare cases</h2>
+ *
+ * <ul>
+ *   <li>If all first members start with empty directories, they listen for the members of an earlier cluster before
+ *       they form a new one: for a second, or for 3 s if there is only one. They miss these members if those are down
+ *       or cut off, do not know the new addresses, or have a {@code redial-max} above 2 s.
+ *   <li>If a moved node's old process decides something together with members that have missed the move, they refuse
+ *       the moved node permanently.
+ *   <li>Members remember the last 64 removed nodes. If a node that was removed before these is briefly down, a copy can
+ *       take its place.
+ *   <li>With {@code storage = memory}, a new cluster forms about 3.5 s after all of its first members have started, or
+ *       later if {@code transport-tcp.redial-max} is above 2 s. The delay gives a surviving member time to make
+ *       contact.
+ * </ul>
  */
 package io.quorate.internal.join;

@@ -14,5 +14,14 @@
  * <p>A follower may {@linkplain io.quorate.spi.Protocol#awaitedBy decide its commands before the leader does}. So the leader's
  * decided index does not cover all acknowledged commands; only a read index does. That index may in turn be undecided, and get lost.
  * {@code Reads} therefore asks each new leader again.
+ *
+ * <p>Note these rare cases:
+ *
+ * <ul>
+ *   <li>While commands are being proposed at a follower, a linearizable read on any node may have to wait for a
+ *       follower's sync.
+ *   <li>A read that reorders a map in access order fails and is undone, but only if the map is itself a stored field of
+ *       the state.
+ * </ul>
  */
 package io.quorate.internal.read;

@@ -20,5 +20,16 @@
  *
  * <p>Code that runs in each turn avoids iterators and capturing lambdas, because they would be allocated for each
  * command.
+ *
+ * <p>Note these rare cases:
+ *
+ * <ul>
+ *   <li>The voters wait longer for a leader that has recently been slow to answer. If they have replaced a leader that
+ *       was only paused, they use the ordinary timeouts for the next ten minutes.
+ *   <li>Under Raft, a paused leader that returns during the election can cost an ordinary election timeout.
+ *   <li>With many groups on few cores, most of the startup time goes to the JIT compiler. Stopping tiered compilation at
+ *       level 1 roughly halves that time, but leaves only about 40 % of the peak throughput, and makes TLS so slow that
+ *       very large commands can cause an election.
+ * </ul>
  */
 package io.quorate.internal.replica;

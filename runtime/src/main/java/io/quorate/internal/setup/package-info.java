@@ -11,5 +11,13 @@
  * PEERS        the present starts of the other members
  * PEER_WRITES  the number of writes that each of them has reported
  * }</pre>
+ *
+ * <p>Note these rare cases:
+ *
+ * <ul>
+ *   <li>Opening the {@code LOCK} or {@code .owner} file in the replica's process releases its POSIX locks. The replica
+ *       renews them within a second. If a second process starts on the directory meanwhile, it may get in, and the
+ *       first replica then halts.
+ * </ul>
  */
 package io.quorate.internal.setup;

@@ -45,5 +45,11 @@
  *   <li>An earlier entry that throws without a verdict degrades the replica, because it may have been acknowledged. Only an operator can
  *       let it fail ({@code UnmarkedSkips}).
  * </ol>
+ *
+ * <h2>Rare cases</h2>
+ *
+ * <ul>
+ *   <li>A node holds each failure in the heap from the arrival of its entry until the next snapshot or commit after it.
+ * </ul>
  */
 package io.quorate.internal.verdict;

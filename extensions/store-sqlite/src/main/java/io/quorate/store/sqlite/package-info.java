@@ -7,5 +7,16 @@
  * corrects what a statement leaves different from an imported database, within the {@code Reach} of that statement.
  * {@code Export} and {@code Import} write and read snapshots, and {@code Inspection} looks for damage. {@code Database} and
  * {@code Prepared} wrap the driver.
+ *
+ * <p>Note these rare cases:
+ *
+ * <ul>
+ *   <li>A few rare statements are refused only with {@code failingAlone()}, and their messages name the remedy. A
+ *       migration after the first version follows these stricter rules even without {@code failingAlone()}, but it may
+ *       use {@code DROP TABLE}.
+ *   <li>Other programs cannot read the file during an import. If a program already has the file open when the import
+ *       begins, {@code state.db-wal} grows to the size of the largest index.
+ *   <li>A command cannot catch the errors for the largest row id and for an exhausted {@code AUTOINCREMENT} counter.
+ * </ul>
  */
 package io.quorate.store.sqlite;
