@@ -43,7 +43,6 @@ final class Channels {
         }
     }
 
-    // @start region=delete
     record Delete(long channel) implements Command<Sql, Void> {
         @Override
         public Void apply(Sql db, Context context) {
@@ -64,7 +63,6 @@ final class Channels {
             return null;
         }
     }
-    // @end region=delete
 
     static final StateMachine<Sql> MACHINE = StateMachine.stored(SqliteStore::open)
             .failingAlone()
