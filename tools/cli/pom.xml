@@ -28,6 +28,8 @@
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-protocol-raft</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-leader-election-ble</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-test-support</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -1,6 +1,6 @@
 package io.quorate.omnipaxos;
 
-import io.quorate.testkit.sim.RivalLeaders;
+import io.quorate.testsupport.election.RivalLeaders;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 

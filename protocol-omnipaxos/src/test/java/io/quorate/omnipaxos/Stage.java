@@ -8,7 +8,7 @@ import io.quorate.spi.ConfigurationFormat;
 import io.quorate.spi.EntryBlock;
 import io.quorate.testkit.core.CoreCluster;
 import io.quorate.testkit.core.Envelope;
-import io.quorate.testkit.election.ScriptedElections;
+import io.quorate.testsupport.election.ScriptedElections;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.quorate.raft;
 
 import io.quorate.api.NodeId;
-import io.quorate.testkit.model.Fingerprint;
-import io.quorate.testkit.model.ModelLog;
+import io.quorate.testsupport.model.Fingerprint;
+import io.quorate.testsupport.model.ModelLog;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -22,7 +22,7 @@
  *
  * <p>The packages below {@code internal} are parts of the simulator, and may change in any release.
  * {@code internal.engine} has its virtual time and threads, and {@code internal.oracle} its checks of consensus and time.
- * {@code internal.check} implements {@link io.quorate.testkit.StateMachineCheck}.
- * Only {@code sim} uses them.
+ * {@code internal.life} implements {@link io.quorate.testkit.sim.LifeSearch}, {@code internal.search} implements
+ * {@link io.quorate.testkit.Simulator}, and {@code internal.check} implements {@link io.quorate.testkit.StateMachineCheck}.
  */
 package io.quorate.testkit;

@@ -11,9 +11,9 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.testkit.TestCluster;
+import io.quorate.testkit.internal.life.SimOperator;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.Fault.Kind;
-import io.quorate.testkit.sim.OperatorAccess;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import java.io.IOException;
@@ -252,7 +252,7 @@ class FaultAlertsTest {
                 .part(ScrapedCluster.COUNTER)
                 .read(count -> ++count.value);
         counters.runSeconds(1);
-        assertThat(OperatorAccess.admin(counters.sim, counters.leader()).check().isEqual())
+        assertThat(SimOperator.at(counters.sim, counters.leader()).check().isEqual())
                 .isFalse();
         counters.runSeconds(10);
         assertThat(counters.alerts()).containsExactly("QuorateStatesDiffer");

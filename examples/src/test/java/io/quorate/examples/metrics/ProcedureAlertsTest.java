@@ -12,7 +12,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.examples.metrics.ScrapedCluster.Add;
 import io.quorate.examples.metrics.ScrapedCluster.Count;
 import io.quorate.internal.admin.AdminRequest;
-import io.quorate.testkit.sim.OperatorAccess;
+import io.quorate.testkit.internal.life.SimOperator;
 import io.quorate.testkit.sim.SimCluster;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -89,7 +89,7 @@ class ProcedureAlertsTest {
 
     private void restart(String node, int downSeconds, StateMachine<?> release) {
         cluster.await("failure tolerance", () -> sim.names().stream().allMatch(this::toleratesFailure));
-        OperatorAccess.terminate(sim, node);
+        sim.node(node).close();
         cluster.await("the end of " + node, () -> !sim.isUp(node));
         cluster.runSeconds(downSeconds);
         sim.restart(node, release);
@@ -171,10 +171,9 @@ class ProcedureAlertsTest {
     }
 
     private void backUpAndCheck(Path directory) throws IOException {
-        OperatorAccess.admin(sim, cluster.leader())
+        SimOperator.at(sim, cluster.leader())
                 .backup(new AdminRequest.Backup(false), directory.resolve("backup"), false, (done, all) -> {});
-        assertThat(OperatorAccess.admin(sim, cluster.leader()).check().isEqual())
-                .isTrue();
+        assertThat(SimOperator.at(sim, cluster.leader()).check().isEqual()).isTrue();
     }
 
     @Test

@@ -1,8 +1,8 @@
 package io.quorate.system.process;
 
 import io.quorate.spi.support.Randomness;
+import io.quorate.system.history.History;
 import io.quorate.system.process.RemoteWorker.Verdict;
-import io.quorate.testkit.history.History;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

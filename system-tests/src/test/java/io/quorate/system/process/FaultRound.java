@@ -3,7 +3,7 @@ package io.quorate.system.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.internal.admin.StateCheck;
-import io.quorate.testkit.history.Linearizability;
+import io.quorate.system.history.Linearizability;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import io.quorate.examples.kv.KvCommand;
 import io.quorate.examples.kv.KvStore;
 import io.quorate.examples.kv.Reply;
 import io.quorate.spi.support.Randomness;
-import io.quorate.testkit.history.Specification;
+import io.quorate.system.history.Specification;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;

@@ -9,7 +9,7 @@ import io.quorate.api.ReplicaStatus;
 import io.quorate.internal.admin.AdminClient;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.spi.plugin.Dialer;
-import io.quorate.testkit.history.Linearizability;
+import io.quorate.system.history.Linearizability;
 import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.nio.file.Files;

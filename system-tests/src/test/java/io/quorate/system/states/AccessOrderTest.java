@@ -1,7 +1,5 @@
 package io.quorate.system.states;
 
-import static io.quorate.testkit.sim.SimInternals.await;
-import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,10 +14,11 @@ import io.quorate.api.Query;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.state.SnapshotPolicy;
+import io.quorate.system.sim.Hang;
 import io.quorate.testkit.TestCluster;
-import io.quorate.testkit.internal.fake.FakeStore;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testsupport.fake.FakeStore;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -232,7 +231,7 @@ class AccessOrderTest {
         SimCluster sim = new SimCluster(setup, Optional.of(failsAlone ? machine.failingAlone() : machine));
         Function<String, Replica<Cache>> replicas =
                 name -> (Replica<Cache>) (Replica<?>) sim.replica(name).orElseThrow();
-        await(sim, () -> "service", () -> sim.leader().isPresent() && sim.converged(), 30_000);
+        sim.await(() -> "service", () -> sim.leader().isPresent() && sim.converged(), 30_000);
         sim.runFor(2_500);
         Random random = new Random(seed);
         List<String> keys = new ArrayList<>();
@@ -243,8 +242,8 @@ class AccessOrderTest {
             String name = sim.names().get(step % 3);
             Replica<Cache> replica = replicas.apply(name);
             if (step >= 30 && step % 13 == 0) {
-                node(sim, name).hangApplier(30_000);
-                node(sim, name).hangSnapshots(30_000 + random.nextInt(5_000));
+                Hang.applier(sim.node(name), 30_000);
+                Hang.snapshots(sim.node(name), 30_000 + random.nextInt(5_000));
                 guilty.add(replica.read(cache -> cache.entries.get(cache.order().substring(0, 1)), Consistency.LOCAL));
             }
             reads.add(replica.read(Cache::order, step % 2 == 0 ? Consistency.LOCAL : Consistency.LINEARIZABLE));
@@ -272,7 +271,7 @@ class AccessOrderTest {
             sim.restart(name);
             sim.runFor(4_000);
             var order = replicas.apply(name).read(cache -> cache.order() + cache.puts);
-            await(sim, () -> "an answer", order::isDone, 30_000);
+            sim.await(() -> "an answer", order::isDone, 30_000);
             assertThat(order.join().orThrow()).isEqualTo(model.order() + model.puts);
         }
     }
@@ -296,10 +295,10 @@ class AccessOrderTest {
         List.<Command<Cache, ?>>of(new Put("a"), new Put("b"), new Fail(), new Put("c"))
                 .forEach(replica::propose);
         sim.runFor(1_000);
-        node(sim, "n1").hangSnapshots(100_000);
+        Hang.snapshots(sim.node("n1"), 100_000);
         CompletableFuture<Long> snapshot = replica.snapshot();
         sim.runFor(millisBeforeRead);
-        atEmptyState = () -> node(sim, "n1").hangApplier(1_000_000);
+        atEmptyState = () -> Hang.applier(sim.node("n1"), 1_000_000);
 
         var guilty = replica.query(new Get("a"));
         sim.runFor(3_000);
@@ -329,7 +328,7 @@ class AccessOrderTest {
                 sim.isolate(lagging);
             }
         }
-        node(sim, lagging).hangApplier(4_000_000);
+        Hang.applier(sim.node(lagging), 4_000_000);
         var guilty = replicas.apply(lagging).read(cache -> cache.entries.get("a"), Consistency.LOCAL);
         var innocent = replicas.apply(lagging).read(Cache::order, Consistency.LOCAL);
         sim.heal();

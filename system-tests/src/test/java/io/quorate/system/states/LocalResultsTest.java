@@ -12,7 +12,7 @@ import io.quorate.api.Report;
 import io.quorate.api.Session;
 import io.quorate.api.StateMachine;
 import io.quorate.testkit.TestCluster;
-import io.quorate.testkit.internal.fake.FakeStore;
+import io.quorate.testsupport.fake.FakeStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

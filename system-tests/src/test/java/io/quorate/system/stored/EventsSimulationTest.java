@@ -18,10 +18,10 @@ import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.system.stored.Emitter.Entry;
 import io.quorate.system.stored.Emitter.Tick;
+import io.quorate.testkit.internal.life.SimDisasters;
+import io.quorate.testkit.internal.life.SimOperator;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimDisasters;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -106,7 +106,7 @@ class EventsSimulationTest {
     @EnumSource(names = {"MEMORY", "SQLITE"})
     void aCheckFindsReplicasThatDifferOnlyInAnEvent(Emitter chosen) throws IOException {
         start(chosen, "raft");
-        SimInternals.expectUnequalSnapshots(cluster);
+        cluster.world.applied.expectUnequalSnapshots();
         assertThat(check().isEqual()).isTrue();
         cluster.runFor(1_000);
         Emitter.DEVIATES.set(true);
@@ -233,7 +233,7 @@ class EventsSimulationTest {
 
     private StateCheck check() throws IOException {
         awaitServing();
-        return SimInternals.admin(cluster, members.get(0)).check();
+        return SimOperator.at(cluster, members.get(0)).check();
     }
 
     @SuppressWarnings("unchecked") // The command belongs to the emitter's machine.
@@ -265,6 +265,6 @@ class EventsSimulationTest {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        SimInternals.await(cluster, () -> what, condition, PATIENCE_MILLIS);
+        cluster.await(() -> what, condition, PATIENCE_MILLIS);
     }
 }

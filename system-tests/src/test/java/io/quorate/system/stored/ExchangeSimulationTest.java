@@ -10,10 +10,10 @@ import io.quorate.api.ReplicaStatus;
 import io.quorate.internal.admin.StateCheck;
 import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.state.SnapshotPolicy;
+import io.quorate.testkit.internal.life.SimDisasters;
+import io.quorate.testkit.internal.life.SimOperator;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimDisasters;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -123,7 +123,7 @@ class ExchangeSimulationTest {
         traders.trade(BATCH);
         traders.assertSameBook();
         awaitServing();
-        StateCheck check = SimInternals.admin(cluster, "n1").check();
+        StateCheck check = SimOperator.at(cluster, "n1").check();
         assertThat(check.isComplete() && check.isEqual()).as("%s", check).isTrue();
         assertThat(check.digests()).hasSameSizeAs(members);
     }
@@ -150,6 +150,6 @@ class ExchangeSimulationTest {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        SimInternals.await(cluster, () -> what, condition, PATIENCE_MILLIS);
+        cluster.await(() -> what, condition, PATIENCE_MILLIS);
     }
 }

@@ -13,9 +13,9 @@ import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.store.sqlite.Sql;
 import io.quorate.store.sqlite.SqliteStore;
 import io.quorate.testkit.TestCluster;
+import io.quorate.testkit.internal.life.SimDisasters;
+import io.quorate.testkit.internal.life.SimOperator;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimDisasters;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -105,7 +105,7 @@ class NotesInClusterTest {
         assertThat(cluster.snapshotsFetched()).isPositive();
         assertThat(cluster.names().stream().map(this::shared)).containsExactly(0L, (long) COMMANDS, (long) COMMANDS);
         assertThat(cluster.names()).noneMatch(this::hasAlarm);
-        assertThat(SimInternals.admin(cluster, "n1").check().isEqual()).isTrue();
+        assertThat(SimOperator.at(cluster, "n1").check().isEqual()).isTrue();
     }
 
     @ParameterizedTest
@@ -134,7 +134,7 @@ class NotesInClusterTest {
     @Test
     void aSnapshotWithNotesThatANodeFindsAtItsStartIsCompared() {
         start();
-        SimInternals.expectUnequalSnapshots(cluster);
+        cluster.world.applied.expectUnequalSnapshots();
         replica("n1").read(lists -> lists.error = 1);
         share();
         cluster.names().forEach(cluster::crash);
@@ -241,6 +241,6 @@ class NotesInClusterTest {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        SimInternals.await(cluster, () -> what, condition, 60_000);
+        cluster.await(() -> what, condition, 60_000);
     }
 }

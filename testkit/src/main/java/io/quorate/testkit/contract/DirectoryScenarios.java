@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * Tests directories that are restored from images, and copies that run beside the original, on whole replicas in the
  * simulator. The oracles of the simulator fail if an acknowledged write is lost or a promise goes back.
  *
- * <p>Each {@link io.quorate.testkit.sim.Simulation} also ends with a restored or copied directory, while the other nodes
+ * <p>Each seed of {@link io.quorate.testkit.Simulator} also ends with a restored or copied directory, while the other nodes
  * know a newer state. These tests are about the other cases.
  */
 public abstract class DirectoryScenarios extends ClusterScenarios {

@@ -1,9 +1,2 @@
-/**
- * Executable models of protocols. A model is a small program with the safety rules of a protocol, written to be read
- * beside its paper.
- *
- * <p>One model has two uses. {@link io.quorate.testkit.model.Exploration} visits all states that the rules allow, and
- * checks each of them. {@link io.quorate.testkit.model.ModelledCore} compares each step of a real core with the rules,
- * in every test that uses a {@link io.quorate.testkit.model.WatchedFactory}.
- */
+/** Lets an executable model of a protocol watch each step of a real core, and computes quorums for the oracles. */
 package io.quorate.testkit.model;

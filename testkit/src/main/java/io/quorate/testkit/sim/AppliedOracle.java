@@ -11,14 +11,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Checks that all state machines apply the same history, with each command once and no gaps. */
-final class AppliedOracle {
+/**
+ * Checks that all state machines apply the same history, with each command once and no gaps.
+ *
+ * @hidden
+ */
+public final class AppliedOracle {
     /** An applied command and the state after it. */
     record Applied(String command, Ledger.View view) {}
 
     final TreeMap<Long, Applied> history = new TreeMap<>();
     /** All applied commands, including those of timers. */
-    final TreeMap<Long, Command<?, ?>> commands = new TreeMap<>();
+    public final TreeMap<Long, Command<?, ?>> commands = new TreeMap<>();
 
     private final Map<String, Long> places = new TreeMap<>();
     private final Map<Mark, Set<Snapshot>> snapshots = new LinkedHashMap<>();
@@ -54,7 +58,7 @@ final class AppliedOracle {
     }
 
     /** Checks that a read has returned exactly the state at its index. */
-    void read(long index, Ledger.View view) {
+    public void read(long index, Ledger.View view) {
         Map.Entry<Long, Applied> last = history.floorEntry(index);
         Ledger.View expected =
                 last == null ? Ledger.View.EMPTY : last.getValue().view();
@@ -74,7 +78,7 @@ final class AppliedOracle {
     }
 
     /** Ends the comparison of snapshots, because the replicas themselves must find a difference. */
-    void expectUnequalSnapshots() {
+    public void expectUnequalSnapshots() {
         unequal = true;
     }
 
@@ -92,12 +96,12 @@ final class AppliedOracle {
     }
 
     /** Returns the index of an applied command, or 0. */
-    long place(String command) {
+    public long place(String command) {
         return places.getOrDefault(command, 0L);
     }
 
     /** Returns the first index with a state. Checks that it is a state of the history. */
-    long indexOf(Ledger.View view) {
+    public long indexOf(Ledger.View view) {
         long index = history.entrySet().stream()
                 .filter(entry -> entry.getValue().view().equals(view))
                 .mapToLong(Map.Entry::getKey)
@@ -112,7 +116,7 @@ final class AppliedOracle {
     }
 
     /** Returns the state after all commands up to an index. */
-    Ledger.View viewAt(long index) {
+    public Ledger.View viewAt(long index) {
         Map.Entry<Long, Applied> last = history.floorEntry(index);
         return last == null ? Ledger.View.EMPTY : last.getValue().view();
     }

@@ -13,8 +13,10 @@ import java.util.stream.Stream;
 /**
  * Judges what consumers get from the feed. The commands of the {@link Ledger} report their events, so the truth does not come
  * from the feed. The events form a tree: a restore or a recovery begins a new branch at the last event that it keeps.
+ *
+ * @hidden
  */
-final class EventOracle {
+public final class EventOracle {
     private record Content(long index, Instant date, LedgerEvent value) {}
 
     private static final class Emitted {
@@ -73,17 +75,21 @@ final class EventOracle {
         Invariant.check(before == position, () -> event + " has the positions " + before + " and " + position);
     }
 
-    /** The progress of one consumer. Each method gets the classes that the consumer has asked for. */
-    final class Progress {
+    /**
+     * The progress of one consumer. Each method gets the classes that the consumer has asked for.
+     *
+     * @hidden
+     */
+    public final class Progress {
         /** The position that the consumer has stored. */
-        long position;
+        public long position;
 
         /** The bounds of the event at that position. They differ only after an exception beyond the retention. */
         private Emitted earliest = beginning;
 
         private Emitted latest = beginning;
 
-        void received(Event<? extends LedgerEvent> event, Predicate<LedgerEvent> isWanted) {
+        public void received(Event<? extends LedgerEvent> event, Predicate<LedgerEvent> isWanted) {
             Emitted next = all.get(new Content(event.index(), event.date(), event.value()));
             Invariant.check(
                     next != null,
@@ -96,7 +102,7 @@ final class EventOracle {
         }
 
         /** Judges an exception from the present history, and continues as it advises. */
-        void told(EventsLostException loss, Predicate<LedgerEvent> isWanted) {
+        public void told(EventsLostException loss, Predicate<LedgerEvent> isWanted) {
             Invariant.check(
                     loss.oldest() != position && loss.oldest() <= loss.newest(),
                     () -> this + " cannot continue from " + loss.oldest() + ": " + loss.getMessage());
@@ -131,7 +137,7 @@ final class EventOracle {
             earliest = there;
         }
 
-        boolean hasAll(Predicate<LedgerEvent> isWanted) {
+        public boolean hasAll(Predicate<LedgerEvent> isWanted) {
             return reaches(newest, isWanted);
         }
 

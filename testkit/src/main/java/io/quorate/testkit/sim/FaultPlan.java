@@ -53,8 +53,12 @@ public final class FaultPlan {
         return new FaultPlan(seed, nodes, horizonMillis, files).grow();
     }
 
-    /** Creates the plan of a seed for a search. A third of its crashes are dead machines, but never the first one. */
-    static List<Fault> withDeadMachines(long seed, List<String> nodes, long horizonMillis, boolean files) {
+    /**
+     * Creates the plan of a seed for a search. A third of its crashes are dead machines, but never the first one.
+     *
+     * @hidden
+     */
+    public static List<Fault> withDeadMachines(long seed, List<String> nodes, long horizonMillis, boolean files) {
         Randomness random = Randomness.of(seed, "dead machines");
         List<Fault> faults = new ArrayList<>();
         boolean hasCrash = false;

@@ -4,8 +4,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** All that can meet in the {@link Life} of a service. */
-enum Ingredient {
+/**
+ * All that can meet in the {@code Life} of a service.
+ *
+ * @hidden
+ */
+public enum Ingredient {
     /** Saving, exporting, loading and downloading the state outlast every timeout. Such a life is short, and has no faults. */
     LARGE_STATE(Kind.FEATURE),
     STORED_STATE(Kind.FEATURE),
@@ -68,7 +72,7 @@ enum Ingredient {
     CHURN(Kind.CHORE),
     /** An orchestrator replaces every machine with an empty one, each as soon as a successor is ready. */
     ROLL_OUT(Kind.CHORE),
-    /** A member runs, but has an {@link Ailment}. */
+    /** A member runs, but has an {@code Ailment}. */
     HALF_ALIVE(Kind.CHORE),
     /** A caller sends more slow commands than the cluster can apply. */
     OVERLOAD(Kind.CHORE),
@@ -76,7 +80,7 @@ enum Ingredient {
     SLOW_MEMBER(Kind.CHORE),
     /** A full heap degrades a member, whose process then pauses. */
     DEGRADED_MEMBER(Kind.CHORE),
-    /** A membership change involves nodes with an {@link Unfitness}. */
+    /** A membership change involves nodes with an {@code Unfitness}. */
     UNFIT_CHANGE(Kind.CHORE),
 
     /** Faults of processes, disks, links and connections of clients. */
@@ -89,7 +93,12 @@ enum Ingredient {
     /** All machines fail, and only a smallest quorum returns. */
     SMALLEST_QUORUM(Kind.TROUBLE);
 
-    enum Kind {
+    /**
+     * The role of an ingredient in a plan.
+     *
+     * @hidden
+     */
+    public enum Kind {
         /** Lasts for the whole run. */
         FEATURE,
         /** A step that changes the configuration or the leader. */
@@ -102,18 +111,18 @@ enum Ingredient {
         TROUBLE
     }
 
-    final Kind kind;
+    public final Kind kind;
 
     Ingredient(Kind kind) {
         this.kind = kind;
     }
 
-    boolean isStep() {
+    public boolean isStep() {
         return kind != Kind.FEATURE && kind != Kind.TROUBLE;
     }
 
     /** Returns the feature without which this one does nothing. */
-    Optional<Ingredient> needs() {
+    public Optional<Ingredient> needs() {
         return Optional.ofNullable(
                 switch (this) {
                     case FAILING_MIGRATION -> MIGRATIONS;
@@ -124,13 +133,13 @@ enum Ingredient {
     }
 
     /** True if a run with some features can have this, too. */
-    boolean fits(Set<Ingredient> features) {
+    public boolean fits(Set<Ingredient> features) {
         return features.stream().allMatch(this::canMeet)
                 && needs().map(features::contains).orElse(true);
     }
 
     /** True if both can happen in one run. A trouble meets a step only if it happens during that step. */
-    boolean canMeet(Ingredient other) {
+    public boolean canMeet(Ingredient other) {
         return this != other
                 && !excludes(other)
                 && !other.excludes(this)
@@ -153,7 +162,7 @@ enum Ingredient {
     }
 
     /** False for the features of a healthy service, and for the steps that an operator takes on an ordinary day or after a disaster. */
-    boolean isFault() {
+    public boolean isFault() {
         return switch (this) {
             case FAILING_MIGRATION, AUTOPILOT, SLOW_QUERIES, TIGHT_LIMITS, ABSENCES -> true;
             case UPGRADE, MOVE_TO_DATABASE, RESTORE, RECOVERY, PAUSE, BACKUP, CHECK -> false;

@@ -12,15 +12,19 @@ import java.util.TreeMap;
  * Random speeds of the machines. The log, the snapshots and the state machine of each node are slow at different
  * times. This finds defects that need one of them to be late. Each seed selects the lanes that can be slow, and some
  * seeds select none.
+ *
+ * @hidden
  */
-final class LaneSpeeds {
+public final class LaneSpeeds {
     private static final long SHORTEST_MICROS = 100_000;
     private static final long LONGEST_MICROS = 5_000_000;
 
     /**
      * The lanes of a node beside its loop. Each has the largest factor by which it can be slow, as a power of two.
+     *
+     * @hidden
      */
-    enum Lane {
+    public enum Lane {
         LOG(6),
         SNAPSHOTS(8),
         APPLIER(10);
@@ -55,13 +59,13 @@ final class LaneSpeeds {
     }
 
     /** Selects random speeds, or normal speed again. */
-    void uneven(boolean now) {
+    public void uneven(boolean now) {
         uneven = now;
         phases.clear();
     }
 
     /** Slows one lane of one node for a while. */
-    void slow(NodeId node, Lane lane, int factor, long millis) {
+    public void slow(NodeId node, Lane lane, int factor, long millis) {
         phases.put(node + "/" + lane, new Phase(scheduler.now() + millis * 1_000, factor));
     }
 

@@ -35,7 +35,12 @@ public final class Ledger implements SnapshotFormat<Ledger> {
      * @param digest the digest of all commands, in order
      */
     public record View(long count, long digest) {
-        static final View EMPTY = new View(0, 0);
+        /**
+         * The view of a ledger without lines.
+         *
+         * @hidden
+         */
+        public static final View EMPTY = new View(0, 0);
 
         View then(String command) {
             long mixed = digest * 0x9E3779B97F4A7C15L + 1;
@@ -69,8 +74,9 @@ public final class Ledger implements SnapshotFormat<Ledger> {
      * A command of version 2.
      *
      * @param text different from that of all other commands
+     * @hidden
      */
-    record Newer(String text) implements Command<Ledger, View> {
+    public record Newer(String text) implements Command<Ledger, View> {
         @Override
         public View apply(Ledger ledger, Context context) {
             ledger.expect(2, context, text);
@@ -78,8 +84,12 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         }
     }
 
-    /** A command of version 3, with a type that earlier releases lack. */
-    record Newest(Note note) implements Command<Ledger, View> {
+    /**
+     * A command of version 3, with a type that earlier releases lack.
+     *
+     * @hidden
+     */
+    public record Newest(Note note) implements Command<Ledger, View> {
         @Override
         public View apply(Ledger ledger, Context context) {
             ledger.expect(3, context, note.text);
@@ -89,8 +99,12 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     record Note(String text) {}
 
-    /** A command that changes the state, emits events, sets a timer, and then throws in every release. */
-    record Faulty() implements Command<Ledger, View> {
+    /**
+     * A command that changes the state, emits events, sets a timer, and then throws in every release.
+     *
+     * @hidden
+     */
+    public record Faulty() implements Command<Ledger, View> {
         @Override
         public View apply(Ledger ledger, Context context) {
             ledger.view = ledger.view.then("half a command");
@@ -100,7 +114,12 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         }
     }
 
-    static Command<Ledger, View> command(String text) {
+    /**
+     * Returns the command that appends a line.
+     *
+     * @hidden
+     */
+    public static Command<Ledger, View> command(String text) {
         if (SimRelease.isOfThirdVersion(text)) {
             return new Newest(new Note(text));
         }
@@ -111,8 +130,9 @@ public final class Ledger implements SnapshotFormat<Ledger> {
      * The command of a timer.
      *
      * @param by the index of the command that set the timer
+     * @hidden
      */
-    record Alarm(long by) implements Command<Ledger, Void> {
+    public record Alarm(long by) implements Command<Ledger, Void> {
         @Override
         public Void apply(Ledger ledger, Context context) {
             Reading reading = Reading.of(context);
@@ -122,24 +142,36 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         }
     }
 
-    /** The query for the present view. */
-    record Look() implements Query<Ledger, View> {
+    /**
+     * The query for the present view.
+     *
+     * @hidden
+     */
+    public record Look() implements Query<Ledger, View> {
         @Override
         public View ask(Ledger ledger) {
             return ledger.view;
         }
     }
 
-    /** The same as a report, which a {@link MemoryStore} answers from a commit. */
-    record Summary() implements Report<Ledger, View> {
+    /**
+     * The same as a report, which a {@link MemoryStore} answers from a commit.
+     *
+     * @hidden
+     */
+    public record Summary() implements Report<Ledger, View> {
         @Override
         public View ask(Ledger ledger) {
             return ledger.view;
         }
     }
 
-    /** The query for a view with at least some number of commands. */
-    record Reached(long count) implements Query<Ledger, Optional<View>> {
+    /**
+     * The query for a view with at least some number of commands.
+     *
+     * @hidden
+     */
+    public record Reached(long count) implements Query<Ledger, Optional<View>> {
         @Override
         public Optional<View> ask(Ledger ledger) {
             return Optional.of(ledger.view).filter(view -> view.count >= count);
@@ -149,8 +181,12 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     /** The state of a part that version 2 adds. No client uses it. */
     static final class Added {}
 
-    /** The beginning of a line that takes {@link SimWorld#heavyMicros}. */
-    static final String HEAVY = "heavy";
+    /**
+     * The beginning of a line that takes {@link SimWorld#heavyMicros}.
+     *
+     * @hidden
+     */
+    public static final String HEAVY = "heavy";
 
     private static final StateMachine<Added> ADDED = StateMachine.of(Added::new);
 
@@ -178,7 +214,12 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     /** True after a command that only the next release knows. */
     private boolean extended;
 
-    Ledger(NodeId node, SimRelease release, SimWorld world) {
+    /**
+     * Creates the empty state of a node with a release.
+     *
+     * @hidden
+     */
+    public Ledger(NodeId node, SimRelease release, SimWorld world) {
         this(node, release, world, Optional.empty());
     }
 
@@ -199,8 +240,12 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         return world.features.contains(feature);
     }
 
-    /** Describes the application. The simulator keeps this object to observe the state. */
-    StateMachine<Ledger> machine() {
+    /**
+     * Describes the application. The simulator keeps this object to observe the state.
+     *
+     * @hidden
+     */
+    public StateMachine<Ledger> machine() {
         return describe(StateMachine.of(this::empty).snapshots(this));
     }
 
@@ -431,34 +476,58 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         otherwise = true;
     }
 
-    /** Lets each later command throw in this process, which degrades its replica. */
-    void breakDown() {
+    /**
+     * Lets each later command throw in this process, which degrades its replica.
+     *
+     * @hidden
+     */
+    public void breakDown() {
         isBroken = true;
         world.expectsDegraded = true;
     }
 
-    /** Lets each later heavy line take a multiple of its time in this process. */
-    void slowDown(int factor) {
+    /**
+     * Lets each later heavy line take a multiple of its time in this process.
+     *
+     * @hidden
+     */
+    public void slowDown(int factor) {
         slowness = factor;
     }
 
-    /** Lets the next heavy line degrade the replica of this process, even if commands fail alone. */
-    void fillHeap() {
+    /**
+     * Lets the next heavy line degrade the replica of this process, even if commands fail alone.
+     *
+     * @hidden
+     */
+    public void fillHeap() {
         isHeapFull = true;
     }
 
-    /** Sets what this process does before it applies a command. */
-    void beforeCommand(Runnable work) {
+    /**
+     * Sets what this process does before it applies a command.
+     *
+     * @hidden
+     */
+    public void beforeCommand(Runnable work) {
         beforeCommand = work;
     }
 
-    /** Sets what this process does before it loads a snapshot. */
-    void beforeLoad(Runnable work) {
+    /**
+     * Sets what this process does before it loads a snapshot.
+     *
+     * @hidden
+     */
+    public void beforeLoad(Runnable work) {
         beforeLoad = work;
     }
 
-    /** True if this process loads a snapshot, or has done so after a time. */
-    boolean hasLoadedSince(long millis) {
+    /**
+     * True if this process loads a snapshot, or has done so after a time.
+     *
+     * @hidden
+     */
+    public boolean hasLoadedSince(long millis) {
         return loadEndMicros > millis * 1_000;
     }
 

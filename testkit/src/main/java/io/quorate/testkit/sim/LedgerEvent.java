@@ -4,8 +4,12 @@ import io.quorate.api.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An event of the {@link Ledger}. */
-sealed interface LedgerEvent {
+/**
+ * An event of the {@link Ledger}.
+ *
+ * @hidden
+ */
+public sealed interface LedgerEvent {
     /** The retention of each class. It is small, because each of the frequent snapshots contains the events. */
     int RETAINED_BYTES = 4_000;
 
@@ -15,13 +19,25 @@ sealed interface LedgerEvent {
     /** More than an event needs in the feed, apart from its padding. */
     int FIXED_BYTES = 50;
 
-    /** The event of every command. */
+    /**
+     * The event of every command.
+     *
+     * @hidden
+     */
     record Entered(long digest) implements LedgerEvent {}
 
-    /** An event so large that a consumer falls out of the retention within seconds. */
+    /**
+     * An event so large that a consumer falls out of the retention within seconds.
+     *
+     * @hidden
+     */
     record Bulky(String padding) implements LedgerEvent {}
 
-    /** An event of version 2. Later releases emit it even before the switch, which must have no effect. */
+    /**
+     * An event of version 2. Later releases emit it even before the switch, which must have no effect.
+     *
+     * @hidden
+     */
     record Audited(long count) implements LedgerEvent {}
 
     /** Adds the classes that begin with the machine's version. */

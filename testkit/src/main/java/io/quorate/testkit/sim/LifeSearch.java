@@ -4,6 +4,13 @@ import io.quorate.api.Client;
 import io.quorate.api.Command;
 import io.quorate.api.StateMachine;
 import io.quorate.spi.ProtocolFactory;
+import io.quorate.testkit.internal.life.LedgerService;
+import io.quorate.testkit.internal.life.Life;
+import io.quorate.testkit.internal.life.LifeDistance;
+import io.quorate.testkit.internal.life.LifePlan;
+import io.quorate.testkit.internal.life.LifeReach;
+import io.quorate.testkit.internal.life.LifeService;
+import io.quorate.testkit.internal.life.OwnService;
 import io.quorate.testkit.internal.verdict.Fewest;
 import java.util.EnumSet;
 import java.util.List;
@@ -298,6 +305,15 @@ public final class LifeSearch {
         return life.story();
     }
 
+    /**
+     * Returns whether the plan of a seed has an ingredient.
+     *
+     * @hidden
+     */
+    public boolean plans(long seed, Ingredient ingredient) {
+        return plan(seed).has(ingredient);
+    }
+
     LifePlan plan(long seed) {
         return LifePlan.of(seed, possible());
     }
@@ -318,8 +334,8 @@ public final class LifeSearch {
     /** Repeats a failed seed with fewer and fewer items. */
     SimFailure shortest(long seed) {
         LifePlan whole = plan(seed);
-        Function<List<Integer>, Optional<SimFailure>> failure =
-                items -> Seeds.failure(() -> life(seed, whole.only(items)).run());
+        Function<List<Integer>, Optional<SimFailure>> failure = items ->
+                RandomScenario.failure(() -> life(seed, whole.only(items)).run());
         Optional<String> kind = failure.apply(whole.numbers()).map(LifeSearch::kindOf);
         Predicate<List<Integer>> failsAlike =
                 items -> whole.only(items).numbers().size() == items.size()

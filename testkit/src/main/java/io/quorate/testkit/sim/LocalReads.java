@@ -12,20 +12,22 @@ import java.util.concurrent.CompletionStage;
 /**
  * Asks each process for its own state, at its start and shortly afterwards. Checks that the state of a node never goes back
  * behind a snapshot that it had on disk, and that a local read returns the state at its index.
+ *
+ * @hidden
  */
-final class LocalReads {
+public final class LocalReads {
     private static final long SOON_MICROS = 3_000_000;
 
     private final SimWorld world;
     private final Randomness random;
 
-    LocalReads(SimWorld world) {
+    public LocalReads(SimWorld world) {
         this.world = world;
         this.random = Randomness.of(world.setup.seed(), "local reads");
     }
 
     /** Plans the questions to a process that has just started. */
-    void started(SimNode node) {
+    public void started(SimNode node) {
         long oldest = node.files.isPresent() ? 0 : ownSnapshot(node.disk);
         SimNode.Life life = node.life().orElseThrow();
         Replica<Ledger> replica = node.replica().orElseThrow();

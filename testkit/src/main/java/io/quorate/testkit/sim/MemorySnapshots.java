@@ -15,13 +15,21 @@ public final class MemorySnapshots extends HeapSnapshots implements SnapshotStor
     private long fetched;
     private long changes;
 
-    /** Returns a number that increases when a snapshot is published or deleted. */
-    long changes() {
+    /**
+     * Returns a number that increases when a snapshot is published or deleted.
+     *
+     * @hidden
+     */
+    public long changes() {
         return changes;
     }
 
-    /** Returns the number of published snapshots from other nodes. */
-    long fetched() {
+    /**
+     * Returns the number of published snapshots from other nodes.
+     *
+     * @hidden
+     */
+    public long fetched() {
         return fetched;
     }
 
@@ -29,7 +37,12 @@ public final class MemorySnapshots extends HeapSnapshots implements SnapshotStor
         addAll(other);
     }
 
-    List<Published> published() {
+    /**
+     * Returns the published snapshots.
+     *
+     * @hidden
+     */
+    public List<Published> published() {
         List<Published> oldestFirst = new ArrayList<>(list());
         Collections.reverse(oldestFirst);
         return oldestFirst;

@@ -12,13 +12,23 @@ public final class Operation {
     private long end = Long.MAX_VALUE;
     private Optional<Outcome<Ledger.View>> outcome = Optional.empty();
 
-    Operation(NodeId node, Optional<String> command, long begin) {
+    /**
+     * Begins a command, or a read if there is no command.
+     *
+     * @hidden
+     */
+    public Operation(NodeId node, Optional<String> command, long begin) {
         this.node = node;
         this.command = command;
         this.begin = begin;
     }
 
-    void complete(long time, Outcome<Ledger.View> told) {
+    /**
+     * Records the outcome, and the time at which the client got it.
+     *
+     * @hidden
+     */
+    public void complete(long time, Outcome<Ledger.View> told) {
         end = time;
         outcome = Optional.of(told);
     }
@@ -77,15 +87,23 @@ public final class Operation {
         return index() > 0 || (command.isEmpty() && index() == 0);
     }
 
-    /** True if the replica loaded a snapshot that contains the command, but not its result. */
-    boolean isResultLost() {
+    /**
+     * True if the replica loaded a snapshot that contains the command, but not its result.
+     *
+     * @hidden
+     */
+    public boolean isResultLost() {
         return outcome.filter(told -> told instanceof Outcome.Unknown<Ledger.View> unknown
                         && unknown.reason().contains("loaded a snapshot"))
                 .isPresent();
     }
 
-    /** Returns the index of the operation in the log, or -1. */
-    long index() {
+    /**
+     * Returns the index of the operation in the log, or -1.
+     *
+     * @hidden
+     */
+    public long index() {
         return outcome.filter(told -> told instanceof Outcome.Decided)
                 .map(told -> ((Outcome.Decided<Ledger.View>) told).index())
                 .orElse(-1L);

@@ -13,27 +13,39 @@ import java.util.function.Supplier;
 
 /**
  * Runs a cluster through random steps from one seed. Subclasses choose the steps. A failure lists them.
+ *
+ * @hidden
  */
-abstract class RandomScenario {
-    final SimCluster cluster;
-    final Randomness random;
+public abstract class RandomScenario {
+    public final SimCluster cluster;
+    public final Randomness random;
     private final List<String> story = new ArrayList<>();
     private long number;
 
     /** Creates a cluster before its first event. The part names the sequence of random numbers. */
-    RandomScenario(long seed, String part, Function<Randomness, SimSetup> setup) {
+    public RandomScenario(long seed, String part, Function<Randomness, SimSetup> setup) {
         random = Randomness.of(seed, part);
         SimSetup chosen = setup.apply(random);
         cluster = chosen.storesState() ? SimCluster.withStoredState(chosen) : new SimCluster(chosen);
     }
 
-    RandomScenario(Randomness random, SimCluster cluster) {
+    public RandomScenario(Randomness random, SimCluster cluster) {
         this.random = random;
         this.cluster = cluster;
     }
 
+    /** Runs scenarios, and returns their failure instead of throwing it. */
+    public static Optional<SimFailure> failure(Runnable scenarios) {
+        try {
+            scenarios.run();
+            return Optional.empty();
+        } catch (SimFailure e) {
+            return Optional.of(e);
+        }
+    }
+
     /** Runs all steps, and then checks the answers to all clients. */
-    final <T> T play(Supplier<T> steps) {
+    public final <T> T play(Supplier<T> steps) {
         try {
             T result = steps.get();
             cluster.checkHistory();
@@ -55,38 +67,38 @@ abstract class RandomScenario {
     }
 
     /** Returns the command that repeats this run, if there is one. */
-    Optional<String> replay() {
+    public Optional<String> replay() {
         return Optional.empty();
     }
 
-    final SimSetup setup() {
+    public final SimSetup setup() {
         return cluster.world.setup;
     }
 
-    final void tell(String step) {
+    public final void tell(String step) {
         story.add(cluster.nowMillis() + ": " + step);
     }
 
-    final List<String> story() {
+    public final List<String> story() {
         return List.copyOf(story);
     }
 
-    final String anyNode() {
+    public final String anyNode() {
         return random.any(cluster.names());
     }
 
     /** Returns a random protocol that all nodes know. */
-    final String anyProtocol() {
+    public final String anyProtocol() {
         return random.any(List.copyOf(cluster.world.protocols.keySet()));
     }
 
     /** Returns a command that no other client proposes. */
-    final String command(String kind) {
+    public final String command(String kind) {
         return kind + ++number;
     }
 
     /** Sends a read or a command to a random node. */
-    final void request(double reads) {
+    public final void request(double reads) {
         String node = anyNode();
         if (random.chance(reads)) {
             cluster.read(node);
@@ -96,7 +108,7 @@ abstract class RandomScenario {
     }
 
     /** Sends requests for some time, or until a condition is true. */
-    final void serve(long millis, int longestPause, BooleanSupplier done) {
+    public final void serve(long millis, int longestPause, BooleanSupplier done) {
         long end = cluster.nowMillis() + millis;
         while (cluster.nowMillis() < end && !done.getAsBoolean()) {
             request(0.2);
@@ -105,20 +117,20 @@ abstract class RandomScenario {
     }
 
     /** Ends all faults, and starts all nodes. */
-    final void repair() {
+    public final void repair() {
         cluster.heal();
         cluster.world.speeds.uneven(false);
         cluster.world.network.wildNumbers(false);
         cluster.names().forEach(cluster::restart);
     }
 
-    static List<String> members(Configuration configuration) {
+    public static List<String> members(Configuration configuration) {
         return configuration.members().stream()
                 .map(member -> member.id().text())
                 .toList();
     }
 
-    static List<String> voters(Configuration configuration) {
+    public static List<String> voters(Configuration configuration) {
         return configuration.voterIds().stream().map(NodeId::text).toList();
     }
 }

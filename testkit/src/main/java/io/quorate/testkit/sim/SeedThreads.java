@@ -16,12 +16,14 @@ import java.util.stream.Stream;
  *
  * <p>The caller runs seeds itself, and spare threads join it when they are free. So a search never waits for another one,
  * as it can in a parallel stream. All searches share the spare threads, so that they leave time for the tests beside them.
+ *
+ * @hidden
  */
-final class SeedThreads {
+public final class SeedThreads {
     private static final int SPARE = Runtime.getRuntime().availableProcessors() - 1;
 
     /** One thread for each processor, if the caller is counted. */
-    static final SeedThreads SHARED = new SeedThreads(new ForkJoinPool(Math.max(1, SPARE)), SPARE);
+    public static final SeedThreads SHARED = new SeedThreads(new ForkJoinPool(Math.max(1, SPARE)), SPARE);
 
     private final Executor spare;
     private final int spareThreads;
@@ -38,7 +40,7 @@ final class SeedThreads {
      * @param count the most seeds
      * @param goesOnAfter runs a seed, on any thread. After false or an exception, no further seed begins
      */
-    void run(long from, int count, LongPredicate goesOnAfter) {
+    public void run(long from, int count, LongPredicate goesOnAfter) {
         AtomicLong next = new AtomicLong();
         Runnable seeds = () -> {
             try {

@@ -124,7 +124,21 @@ public final class SimDirectories {
         startImage(cluster.node(node), image, NodeId.of(place));
     }
 
-    SimNode startImage(SimNode original, Image image, NodeId place) {
+    /**
+     * Starts a second process of a node, with an image of its present directory.
+     *
+     * @hidden
+     */
+    public SimNode startCopy(String node, NodeId place) {
+        return startImage(cluster.node(node), image(node), place);
+    }
+
+    /**
+     * Starts a second process of a node, with an image of a directory.
+     *
+     * @hidden
+     */
+    public SimNode startImage(SimNode original, Image image, NodeId place) {
         SimNode copy = original.withImage(image.content.image(), place);
         copies.put(place.text(), copy);
         start(copy);
@@ -213,7 +227,12 @@ public final class SimDirectories {
                 }));
     }
 
-    void start(SimNode machine) {
+    /**
+     * Starts a machine whose directory comes from an image.
+     *
+     * @hidden
+     */
+    public void start(SimNode machine) {
         cluster.world.restored(machine);
         machine.isMachine("image " + ++images);
         machine.start();

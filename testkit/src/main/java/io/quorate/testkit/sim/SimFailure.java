@@ -14,8 +14,9 @@ public final class SimFailure extends AssertionError {
      *
      * @param finding the violated rule
      * @param cause the original exception, or null
+     * @hidden
      */
-    SimFailure(String finding, Throwable cause) {
+    public SimFailure(String finding, Throwable cause) {
         this(finding, cause, OptionalLong.empty());
     }
 

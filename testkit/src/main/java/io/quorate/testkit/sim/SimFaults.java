@@ -9,8 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Begins and ends faults. */
-final class SimFaults {
+/**
+ * Begins and ends faults.
+ *
+ * @hidden
+ */
+public final class SimFaults {
     private static final long MICROS = 1000;
 
     private final SimCluster cluster;
@@ -25,7 +29,7 @@ final class SimFaults {
         this.random = Randomness.of(world.setup.seed(), "rot");
     }
 
-    Map<Kind, Integer> begun() {
+    public Map<Kind, Integer> begun() {
         return new EnumMap<>(begun);
     }
 

@@ -13,39 +13,41 @@ import java.util.Optional;
 /**
  * Another cluster at addresses that remote clients know. It shares only the time with their own cluster, so the nodes of the two
  * never meet. No oracle judges its nodes. A client may greet it, and must send it nothing else.
+ *
+ * @hidden
  */
-final class SimNeighbour {
+public final class SimNeighbour {
     private final SimWorld own;
     private final SimWorld world;
     private final String description;
     private final List<SimNode> nodes = new ArrayList<>();
     private boolean wasGreeted;
 
-    SimNeighbour(SimWorld own, String description) {
+    public SimNeighbour(SimWorld own, String description) {
         this.own = own;
         this.world = own.beside();
         this.description = description;
     }
 
     /** Adds a machine with the release of another one. It does not start yet. */
-    SimNode add(SimNode like, SimNode.Blueprint machine) {
+    public SimNode add(SimNode like, SimNode.Blueprint machine) {
         SimNode node = like.inWorld(world, machine);
         nodes.add(node);
         return node;
     }
 
-    void start() {
+    public void start() {
         nodes.forEach(SimNode::start);
     }
 
-    boolean serves() {
+    public boolean serves() {
         return nodes.stream()
                 .anyMatch(node ->
                         node.replicaStatus().filter(ReplicaStatus::canServe).isPresent());
     }
 
     /** True if a client has greeted this cluster while it served. */
-    boolean wasGreeted() {
+    public boolean wasGreeted() {
         return wasGreeted;
     }
 
@@ -65,7 +67,7 @@ final class SimNeighbour {
         }
     }
 
-    void end() {
+    public void end() {
         nodes.forEach(SimNode::destroy);
     }
 }

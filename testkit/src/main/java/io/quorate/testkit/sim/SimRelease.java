@@ -27,10 +27,19 @@ public enum SimRelease {
      */
     THIRD_VERSION;
 
-    static final int VERSIONS = 3;
+    /**
+     * The number of releases of the {@link Ledger}.
+     *
+     * @hidden
+     */
+    public static final int VERSIONS = 3;
 
-    /** A node cannot load the snapshot of one that has moved to a database. */
-    static final String NEEDS_STORE = "but this release has its state in memory";
+    /**
+     * A node cannot load the snapshot of one that has moved to a database.
+     *
+     * @hidden
+     */
+    public static final String NEEDS_STORE = "but this release has its state in memory";
 
     private static final String NEW_TYPE = "new ";
     private static final String OF_SECOND = "second ";
@@ -67,8 +76,12 @@ public enum SimRelease {
         return command.startsWith(OF_SECOND);
     }
 
-    /** Returns a command of the newest version that this release has. */
-    String ofOwnVersion(String command) {
+    /**
+     * Returns a command of the newest version that this release has.
+     *
+     * @hidden
+     */
+    public String ofOwnVersion(String command) {
         return List.of("", OF_SECOND, OF_THIRD).get(version() - 1) + command;
     }
 
@@ -76,8 +89,12 @@ public enum SimRelease {
         return command.startsWith(OF_THIRD);
     }
 
-    /** Returns the newest version of the application that this release has. */
-    int version() {
+    /**
+     * Returns the newest version of the application that this release has.
+     *
+     * @hidden
+     */
+    public int version() {
         return switch (this) {
             case PRESENT, NEXT -> 1;
             case SECOND_VERSION, SECOND_VERSION_HELD -> 2;
@@ -85,7 +102,12 @@ public enum SimRelease {
         };
     }
 
-    static SimRelease of(int version) {
+    /**
+     * Returns the release with a version, counted from 1.
+     *
+     * @hidden
+     */
+    public static SimRelease of(int version) {
         return List.of(PRESENT, SECOND_VERSION, THIRD_VERSION).get(version - 1);
     }
 

@@ -22,13 +22,18 @@ public final class SimSessions {
      * remembered sessions.
      *
      * @param cluster the cluster that the clients use
+     * @hidden
      */
-    SimSessions(SimCluster cluster) {
+    public SimSessions(SimCluster cluster) {
         this(cluster, "s");
     }
 
-    /** Creates such clients, whose commands begin with a prefix. */
-    SimSessions(SimCluster cluster, String prefix) {
+    /**
+     * Creates such clients, whose commands begin with a prefix.
+     *
+     * @hidden
+     */
+    public SimSessions(SimCluster cluster, String prefix) {
         this(cluster, prefix, isForgetful(cluster) ? 4 : 2, isForgetful(cluster));
     }
 
@@ -66,8 +71,12 @@ public final class SimSessions {
         });
     }
 
-    /** Ends the clients at once. */
-    void stop() {
+    /**
+     * Ends the clients at once.
+     *
+     * @hidden
+     */
+    public void stop() {
         isStopped = true;
     }
 

@@ -211,7 +211,12 @@ public record SimSetup(
         return with(limits(limits.deadlineTicks(), bytes, limits.messageBytes(), limits.tailBytes()));
     }
 
-    SimSetup with(ReplicaLimits other) {
+    /**
+     * Returns this setup with other limits.
+     *
+     * @hidden
+     */
+    public SimSetup with(ReplicaLimits other) {
         return new SimSetup(
                 factory, nodes, seed, other, snapshots, transfers, donors, ballast, recording, files, later, sessions,
                 part);
@@ -355,18 +360,30 @@ public record SimSetup(
                 .orElseGet(() -> new BuiltInPolicy(later.voters, 1_000, donors, false, 10_000));
     }
 
-    /** False for every third seed. Only a replica without waiting clients defers decisions, and runs must reach that code. */
-    boolean hasSubscribers() {
+    /**
+     * False for every third seed. Only a replica without waiting clients defers decisions, and runs must reach that code.
+     *
+     * @hidden
+     */
+    public boolean hasSubscribers() {
         return (seed - SEED_WITHOUT_SUBSCRIBERS) % 3 != 0;
     }
 
-    /** True if a random scenario uses a stored state: for each odd seed of {@link #swarm} with a storage in memory. */
-    boolean storesState() {
+    /**
+     * True if a random scenario uses a stored state: for each odd seed of {@link #swarm} with a storage in memory.
+     *
+     * @hidden
+     */
+    public boolean storesState() {
         return seed % 2 != 0 && files.isEmpty() && snapshots.entries() < SnapshotPolicy.DEFAULT.margin();
     }
 
-    /** True if the log often drops entries that a lagging member still needs. */
-    boolean hasShortLogs() {
+    /**
+     * True if the log often drops entries that a lagging member still needs.
+     *
+     * @hidden
+     */
+    public boolean hasShortLogs() {
         return snapshots.maxEntries() < SnapshotPolicy.DEFAULT.margin();
     }
 

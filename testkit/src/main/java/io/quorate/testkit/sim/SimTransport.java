@@ -20,8 +20,10 @@ import java.util.concurrent.CompletionStage;
 /**
  * The transport of one process in the simulated network. A place is the machine where the process listens, and the
  * host in its address. A node of the cluster has a place with its own name. A copy of a directory has another place.
+ *
+ * @hidden
  */
-final class SimTransport implements Transport {
+public final class SimTransport implements Transport {
     private final SimNetwork network;
     final NodeId place;
     /** The time at which the process began to listen. */
@@ -61,7 +63,7 @@ final class SimTransport implements Transport {
         return other.place.equals(peers.get(other.hello.node()));
     }
 
-    Hello hello() {
+    public Hello hello() {
         return hello;
     }
 
@@ -101,7 +103,7 @@ final class SimTransport implements Transport {
         }
     }
 
-    static NodeId place(String address) {
+    public static NodeId place(String address) {
         return NodeId.of(address.substring(0, address.indexOf(':')));
     }
 
@@ -132,7 +134,7 @@ final class SimTransport implements Transport {
         reception = answering;
     }
 
-    Reception reception() {
+    public Reception reception() {
         return reception;
     }
 
@@ -151,7 +153,7 @@ final class SimTransport implements Transport {
     }
 
     /** True if the replica counts a remote client, or memory for one. */
-    boolean holdsClients() {
+    public boolean holdsClients() {
         ClientServer server = (ClientServer) ((FrontDesk) reception).clients();
         return server.connected() != 0 || server.bytes() != 0;
     }

@@ -8,8 +8,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** Lets the {@link Ledger} stand for a state of some size: saving, exporting, loading and downloading it take virtual time. */
-final class StateSize {
+/**
+ * Lets the {@link Ledger} stand for a state of some size: saving, exporting, loading and downloading it take virtual time.
+ *
+ * @hidden
+ */
+public final class StateSize {
     private static final long LONGEST_SMALL_MILLIS = 50;
 
     /** Longer than the 30 s for which a change tolerates trouble. */
@@ -41,7 +45,7 @@ final class StateSize {
     }
 
     /** Returns the size of a life's state. A large state is as quick as a small one until it {@linkplain #grow grows}. */
-    static StateSize of(boolean isLarge, Randomness random) {
+    public static StateSize of(boolean isLarge, Randomness random) {
         StateSize size = new StateSize(isLarge ? BULK.length : 0);
         size.saveMillis = random.below(LONGEST_SMALL_MILLIS);
         size.loadMillis = random.below(LONGEST_SMALL_MILLIS);
@@ -52,7 +56,7 @@ final class StateSize {
      * Returns the settings for a large state. One snapshot follows the other in most runs, the log outlasts any download, and a donor
      * needs as long to send a snapshot as to save it.
      */
-    static SimSetup fit(SimSetup swarm, Randomness random) {
+    public static SimSetup fit(SimSetup swarm, Randomness random) {
         SnapshotPolicy tiny = swarm.snapshots();
         SnapshotPolicy policy = new SnapshotPolicy(
                 tiny.entries(), tiny.bytes(), tiny.step(), tiny.margin(), tiny.marginBytes(), UNLIMITED, UNLIMITED);
@@ -69,21 +73,21 @@ final class StateSize {
         return random.between(SHORTEST_LARGE_MILLIS, LONGEST_LARGE_MILLIS);
     }
 
-    void grow(Randomness random) {
+    public void grow(Randomness random) {
         saveMillis = largeMillis(random);
         loadMillis = largeMillis(random);
     }
 
-    boolean isLarge() {
+    public boolean isLarge() {
         return saveMillis >= SHORTEST_LARGE_MILLIS;
     }
 
-    boolean takesTime() {
+    public boolean takesTime() {
         return saveMillis > 0;
     }
 
     /** Returns the time that an operator must add to each deadline. Downloads are slow even before the state grows. */
-    long patienceMillis() {
+    public long patienceMillis() {
         return bulkBytes > 0 ? TASKS_PER_STEP * LONGEST_LARGE_MILLIS : 0;
     }
 

@@ -14,8 +14,10 @@ import java.util.TreeSet;
 /**
  * Compares the reports of replicas with their behaviour. Two replicas may not claim to lead at the same time for
  * long. A replica that claims to serve clients must answer them, unless a fault begins.
+ *
+ * @hidden
  */
-final class StatusOracle {
+public final class StatusOracle {
     /** The limit from {@link Role#LEADER}, plus a tolerance for different clocks. */
     private static final long LONGEST_DUEL_MICROS = 3_200_000;
     /** A replica without a turn for this time was paused, so its last report does not count. */
@@ -45,16 +47,16 @@ final class StatusOracle {
     }
 
     /** Notes the beginning or end of a fault. */
-    void disturbed() {
+    public void disturbed() {
         changes.add(scheduler.now());
     }
 
-    void stormBegins() {
+    public void stormBegins() {
         disturbed();
         storms++;
     }
 
-    void stormEnds() {
+    public void stormEnds() {
         disturbed();
         storms--;
     }
@@ -88,7 +90,7 @@ final class StatusOracle {
     }
 
     /** Returns the number of requests to replicas that claimed to serve clients. */
-    int promises() {
+    public int promises() {
         return promised.size();
     }
 

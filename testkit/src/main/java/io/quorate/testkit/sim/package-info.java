@@ -14,16 +14,16 @@
  * {@link io.quorate.testkit.disk.SimulatedDisk}. The oracles compare it with a MemoryStorage that has all acknowledged
  * writes.
  *
- * <p>{@link io.quorate.testkit.sim.Simulation} runs one seed, and {@link io.quorate.testkit.sim.Seeds} runs many. Use
- * {@link io.quorate.testkit.sim.SimCluster} to write a test that controls a cluster.
+ * <p>Use {@link io.quorate.testkit.sim.SimCluster} to write a test that controls a cluster.
  *
  * <p>{@link io.quorate.testkit.sim.LifeSearch} searches the whole life of a service: faults, upgrades, changes of the
  * members, and restores. It can run the releases of your own application.
  *
  * <p>{@link io.quorate.testkit.sim.SimClient} runs a remote client, whose connections ({@code SimVisit}) keep the order of
- * their frames. {@link io.quorate.testkit.sim.ClientSimulation} searches with such clients.
+ * their frames.
  *
- * <p>Virtual time and threads are in {@code io.quorate.testkit.internal.engine}, and the oracles for consensus and time in
- * {@code io.quorate.testkit.internal.oracle}.
+ * <p>The rest of the simulator is below {@code io.quorate.testkit.internal}: virtual time and threads in {@code engine}, the
+ * oracles for consensus and time in {@code oracle}, and the two searches in {@code life} and {@code search}. Types and members
+ * with the Javadoc tag {@code hidden} are public only for those searches and for Quorate's own tests.
  */
 package io.quorate.testkit.sim;

@@ -8,17 +8,15 @@ import io.quorate.spi.Admission;
 import io.quorate.spi.Message;
 import io.quorate.spi.ProtocolSetup;
 import io.quorate.spi.ReadPermit;
+import io.quorate.testkit.internal.search.Seeds;
+import io.quorate.testkit.internal.search.SimReport;
+import io.quorate.testkit.internal.search.Simulation;
 import io.quorate.testkit.internal.verdict.Verdicts;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.Fault.Kind;
 import io.quorate.testkit.sim.FaultPlan;
-import io.quorate.testkit.sim.Seeds;
 import io.quorate.testkit.sim.SimFailure;
-import io.quorate.testkit.sim.SimReport;
 import io.quorate.testkit.sim.SimSetup;
-import io.quorate.testkit.sim.Simulation;
-import io.quorate.testkit.sim.TraceHashes;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -70,14 +68,6 @@ class SimulationTest {
         SimReport report = Seeds.run(new ToyFactory(), 1, seeds);
         assertThat(report.seeds()).isEqualTo(seeds);
         assertThat(report.decided()).isGreaterThan(seeds * 150L);
-    }
-
-    @Test
-    @Tag("process")
-    @Tag("search")
-    void aSeedMeansTheSameInAnotherJvm() throws IOException {
-        assertThat(TraceHashes.elsewhere(MakingToy.class, 1, 3)).isEqualTo(TraceHashes.here(new MakingToy(), 1, 3));
-        assertThat(TraceHashes.here(new MakingToy(), 1, 3)).doesNotHaveDuplicates();
     }
 
     @Test

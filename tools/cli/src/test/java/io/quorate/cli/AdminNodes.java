@@ -10,7 +10,7 @@ import io.quorate.api.ReplicaStatus;
 import io.quorate.api.StateMachine;
 import io.quorate.spi.Transport;
 import io.quorate.testkit.FreePorts;
-import io.quorate.testkit.internal.fake.Relay;
+import io.quorate.testsupport.fake.Relay;
 import io.quorate.transport.tcp.TcpSettings;
 import io.quorate.transport.tcp.TcpTransport;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.testkit.internal.fake.Relay;
-import io.quorate.testkit.internal.fake.Relay.Stall;
+import io.quorate.testsupport.fake.Relay;
+import io.quorate.testsupport.fake.Relay.Stall;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

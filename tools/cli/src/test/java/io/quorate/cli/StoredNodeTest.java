@@ -15,7 +15,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.Store;
 import io.quorate.internal.database.StoreCheck;
 import io.quorate.testkit.FreePorts;
-import io.quorate.testkit.internal.fake.FakeStore;
+import io.quorate.testsupport.fake.FakeStore;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

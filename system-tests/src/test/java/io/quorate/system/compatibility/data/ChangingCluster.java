@@ -2,7 +2,7 @@ package io.quorate.system.compatibility.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.testkit.internal.fake.Relay;
+import io.quorate.testsupport.fake.Relay;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -140,6 +140,23 @@ class ApiComparisonTest {
         }
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            /** @hidden */ public void m(java.util.Map<String, List<Long>> a, int... b) {} | 0
+            /** @hidden */ public Api(int a) {} Api() {}                                   | 0
+            /** @hidden */ public int f = 1;                                               | 0
+            /** @hidden */ public record T(int a) {}                                       | 0
+            /** @hidden */ public void m(int a) {} public void m(long a) {}                | 1
+            """)
+    void aHiddenNameIsNotDocumentedAlthoughAPageHasItsWord(String members, int breaks) throws IOException {
+        Manual manual = manual(Map.of(
+                "README.md", "Use `Api`, `T`, `m` and `f`.", "module/src/main/java/io/quorate/x/Api.java", members));
+        try (Build release = compile(members, "");
+                Build present = compile("", "")) {
+            assertThat(ApiComparison.breaks(release, manual, present)).hasSize(breaks);
+        }
+    }
+
     @Test
     void aMissingLibraryFailsTheComparison() throws IOException {
         try (Build build = compile("public static class T extends io.quorate.internal.x.Hidden {}", HIDDEN)) {

@@ -45,6 +45,7 @@ final class Manual {
     private final Set<String> wordsOfExamples = new HashSet<>();
     private final Set<String> imported = new HashSet<>();
     private final Set<String> offered = new HashSet<>();
+    private final HiddenNames hidden = new HiddenNames();
 
     /** Reads the documents below the top directory of a checkout. */
     Manual(Path root) throws IOException {
@@ -57,6 +58,8 @@ final class Manual {
                 addExample(file);
             } else if (name.equals(TESTKIT_PAGE)) {
                 offered.addAll(find(OFFER, Repository.read(file)));
+            } else if (name.matches(".*src/main/java/.*\\.java")) {
+                hidden.read(name.replaceAll(".*src/main/java/|\\.java$", "").replace('/', '.'), Repository.read(file));
             }
         }
         for (Path example : examples) {
@@ -84,6 +87,10 @@ final class Manual {
         return wordsOfPages.contains(name)
                 || wordsOfExamples.contains(name)
                 || offers(owner.getNestHost().getName());
+    }
+
+    HiddenNames hidden() {
+        return hidden;
     }
 
     private boolean offers(String type) {

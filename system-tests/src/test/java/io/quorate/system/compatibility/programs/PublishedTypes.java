@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  *   <li>A documented type's public member or nested type is documented if the manual has its name as a word.
  *       Constructors, interface methods, abstract and protected members, record components and enum constants always are.
  *   <li>Outside {@code internal}, a member whose signature names an internal type never is, except {@code Quorate.with}.
+ *   <li>Nor is a type or member with the Javadoc tag {@code hidden}.
  *   <li>Public supertypes, permitted subtypes and the types in documented signatures are documented too.
  * </ol>
  */
@@ -84,6 +85,7 @@ final class PublishedTypes {
         String name = type.getName() + "." + member.getName();
         return isAccessible(member.getModifiers())
                 && !member.isSynthetic()
+                && !manual.hidden().contains(member)
                 && !name.equals(FOR_CLI)
                 && (isAlwaysDocumented(member) || manual.showsMember(type, member.getName()))
                 && (internalsIn(type, member).isEmpty() || name.equals(WITH));
@@ -150,10 +152,13 @@ final class PublishedTypes {
 
     private void add(String name) {
         if (!types.containsKey(name)) {
-            build.type(name).filter(type -> isAccessible(type.getModifiers())).ifPresent(type -> {
-                types.put(name, type);
-                unexplored.add(type);
-            });
+            build.type(name)
+                    .filter(type -> isAccessible(type.getModifiers())
+                            && !manual.hidden().contains(type))
+                    .ifPresent(type -> {
+                        types.put(name, type);
+                        unexplored.add(type);
+                    });
         }
     }
 

@@ -1,8 +1,5 @@
 package io.quorate.system.sim.autopilot;
 
-import static io.quorate.testkit.sim.SimInternals.admin;
-import static io.quorate.testkit.sim.SimInternals.node;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -18,10 +15,13 @@ import io.quorate.internal.setup.MemberSettings;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.support.BuiltInPolicy.Voters;
 import io.quorate.spi.support.Ticks;
+import io.quorate.system.sim.Hang;
+import io.quorate.testkit.internal.life.SimMachines;
+import io.quorate.testkit.internal.life.SimOperator;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals.Node;
+import io.quorate.testkit.sim.SimNode;
 import io.quorate.testkit.sim.SimSetup;
 import io.quorate.testkit.toy.ToyFactory;
 import java.io.IOException;
@@ -66,7 +66,7 @@ class AutopilotTest {
                 .withLater(0, factory(protocol.equals("raft") ? "omnipaxos" : "raft"));
         fleet = new Fleet(setup, node -> files.getOrDefault(node, Fleet.settings(3, "", 1)));
         cluster = fleet.cluster;
-        List<Node> started = Stream.of(standbys).map(fleet::start).toList();
+        List<SimNode> started = Stream.of(standbys).map(fleet::start).toList();
         within(10_000, () -> started.stream().allMatch(Fleet::serves));
         cluster.runFor(standbys.length == 0 ? 0 : STEADY_MILLIS);
     }
@@ -102,7 +102,9 @@ class AutopilotTest {
     private String status(String node) throws IOException {
         return String.join(
                 "\n",
-                admin(cluster, node(cluster, node).place().text()).status().notes());
+                SimOperator.at(cluster, cluster.node(node).place.text())
+                        .status()
+                        .notes());
     }
 
     private Change.Result result(Change change) {
@@ -116,7 +118,7 @@ class AutopilotTest {
     void aNewNodeServesAsAStandbyWithinTwoSeconds(String protocol) {
         start(protocol, 3);
 
-        Node next = fleet.start("n4");
+        SimNode next = fleet.start("n4");
 
         within(2_000, () -> Fleet.serves(next));
         assertThat(fleet.standbys()).containsExactly("n4");
@@ -128,7 +130,7 @@ class AutopilotTest {
     void aRemovedStandbyReturnsToALaterEpochWhoseVoterIsDead(String protocol) {
         start(protocol, 3);
         cluster.crash(follower());
-        Node standby = fleet.start("n4");
+        SimNode standby = fleet.start("n4");
         within(4_000, () -> fleet.standbys().contains("n4"));
         cluster.runFor(500);
         standby.crash();
@@ -139,7 +141,7 @@ class AutopilotTest {
 
         standby.start();
 
-        within(5_000, () -> fleet.latest().member(standby.id()).isPresent());
+        within(5_000, () -> fleet.latest().member(standby.id).isPresent());
     }
 
     @ParameterizedTest
@@ -170,7 +172,7 @@ class AutopilotTest {
     void aNodeThatHasLostItsDiskReplacesItselfOnlyAfterTheWholeTime(String protocol, String name) {
         start(protocol, 3);
 
-        Node next = fleet.start(name, NodeId.of("n2"));
+        SimNode next = fleet.start(name, NodeId.of("n2"));
 
         cluster.runFor(Fleet.REPLACE_AFTER_MILLIS - 1_000);
         assertThat(fleet.latest().id()).isZero();
@@ -185,7 +187,7 @@ class AutopilotTest {
     void aNodeThatCatchesUpSlowlyGetsItsVoteBackAlsoAboveTheSetting(String protocol) {
         Stream.of("n1", "n2", "n3", "n4", "n5").forEach(node -> files.put(node, PATIENT));
         start(protocol, 5);
-        Node next = fleet.start("n2", NodeId.of("n2"));
+        SimNode next = fleet.start("n2", NodeId.of("n2"));
         within(20_000, () -> fleet.standbys().contains("n2"));
 
         cluster.isolate("n2");
@@ -215,12 +217,12 @@ class AutopilotTest {
         start(protocol, 3);
         List<Operation> asked = new ArrayList<>();
         for (int round = 0; round < 7; round++) {
-            Node old = fleet.machines.all().get(0);
-            String witness = fleet.machines.all().get(2).id().text();
+            SimNode old = fleet.machines.all().get(0);
+            String witness = fleet.machines.all().get(2).id.text();
             old.close();
             within(1_000, () -> !old.running());
             fleet.machines.lose(old);
-            Node next = fleet.start(keepsNames ? old.id().text() : "m" + round);
+            SimNode next = fleet.start(keepsNames ? old.id.text() : "m" + round);
             for (int step = 0; !Fleet.serves(next); step++) {
                 assertThat(step).as(fleet.machines::statuses).isLessThan(3_000);
                 if (step % 20 == 0) {
@@ -296,10 +298,10 @@ class AutopilotTest {
         cluster.runFor(30_000);
 
         cluster.restart(others.get(0));
-        within(10_000, () -> Fleet.serves(node(cluster, leader)));
+        within(10_000, () -> Fleet.serves(cluster.node(leader)));
         cluster.runFor(2_000);
         // The restarted voter may have won the election, but only the former leader has seen the whole silence.
-        admin(cluster, leader).change(new ChangeRequest.TransferLeadership(NodeId.of(leader)), step -> {});
+        SimOperator.at(cluster, leader).change(new ChangeRequest.TransferLeadership(NodeId.of(leader)), step -> {});
         cluster.runFor(12_000);
         assertThat(leader()).isEqualTo(leader);
         cluster.restart(others.get(1));
@@ -372,7 +374,7 @@ class AutopilotTest {
         cluster.runFor(4_000);
         assertThat(status(leader())).contains("n4 cannot take a vote now");
 
-        fleet.machines.lose(node(cluster, "n4"));
+        fleet.machines.lose(cluster.node("n4"));
         files.put(victim, Fleet.settings(3, "", 0));
         fleet.start(victim, NodeId.of(victim));
         cluster.runFor(LATE_MILLIS);
@@ -420,10 +422,10 @@ class AutopilotTest {
         start("raft", 3, "n4");
         String victim = follower();
 
-        world(cluster).stormBegins();
+        cluster.world.claims.stormBegins();
         cluster.propose(leader(), "c" + ++commands);
         cluster.runFor(1);
-        node(cluster, victim).hangApplier(3_600_000_000L);
+        Hang.applier(cluster.node(victim), 3_600_000_000L);
         for (int i = 0; i < 50 && fleet.voters().contains(victim); i++) {
             cluster.propose(leader(), "c" + ++commands);
             cluster.runFor(500);
@@ -437,7 +439,7 @@ class AutopilotTest {
     void aStandbyThatStartsLaterReplacesAVoterBehindAClosedPort() {
         start("raft", 3);
         String victim = follower();
-        world(cluster).closePort(NodeId.of(victim));
+        cluster.world.network.closePort(NodeId.of(victim));
         cluster.runFor(1_000);
 
         fleet.start("n4");
@@ -456,14 +458,14 @@ class AutopilotTest {
         Operation first = cluster.propose(restarted, "first");
         within(1_000, first::isDecided);
         cluster.crash(restarted);
-        world(cluster).refuse(NodeId.of(restarted), NodeId.of(late), true);
+        cluster.world.network.refuse(NodeId.of(restarted), NodeId.of(late), true);
         cluster.restart(restarted);
 
         cluster.runFor(10_000);
         assertThat(cluster.replicaStatus(restarted).orElseThrow().health().detail())
                 .contains("[" + late + "] have not connected");
-        world(cluster).refuse(NodeId.of(restarted), NodeId.of(late), false);
-        within(3_000, () -> Fleet.serves(node(cluster, restarted)));
+        cluster.world.network.refuse(NodeId.of(restarted), NodeId.of(late), false);
+        within(3_000, () -> Fleet.serves(cluster.node(restarted)));
     }
 
     @ParameterizedTest
@@ -477,7 +479,7 @@ class AutopilotTest {
     }
 
     private void swapWiped(String one, String other) {
-        List.of(one, other).forEach(node -> fleet.machines.lose(node(cluster, node)));
+        List.of(one, other).forEach(node -> fleet.machines.lose(cluster.node(node)));
         fleet.start(one, NodeId.of(other));
         fleet.start(other, NodeId.of(one));
     }
@@ -550,14 +552,14 @@ class AutopilotTest {
         cluster.restart(preferred);
 
         cluster.runFor(3 * STEADY_MILLIS);
-        assertThat(Fleet.serves(node(cluster, preferred))).isTrue();
+        assertThat(Fleet.serves(cluster.node(preferred))).isTrue();
         assertThat(leader()).isNotEqualTo(preferred);
 
         cluster.heal();
         within(15_000, () -> cluster.leader().equals(Optional.of(preferred)));
         cluster.runFor(STEADY_MILLIS);
         List<String> told = new ArrayList<>();
-        admin(cluster, preferred)
+        SimOperator.at(cluster, preferred)
                 .change(new ChangeRequest.TransferLeadership(NodeId.of(follower())), step -> told.add(step.detail()));
         assertThat(told).anyMatch(text -> text.contains("afterwards, the autopilot lets " + preferred + " lead"));
     }
@@ -571,7 +573,7 @@ class AutopilotTest {
         List<String> told = new ArrayList<>();
         long before = fleet.latest().id();
 
-        admin(cluster, "n1")
+        SimOperator.at(cluster, "n1")
                 .change(new ChangeRequest.RemoveLearner(NodeId.of("n4")), progress -> told.add(progress.detail()));
 
         assertThat(told).anyMatch(text -> text.contains("will add [n4] again"));
@@ -604,11 +606,11 @@ class AutopilotTest {
     @ValueSource(strings = {"omnipaxos", "raft"})
     void anOldDirectoryWhoseMembersAreAllGoneFindsTheClusterByItsName(String protocol) {
         start(protocol, 3, "old");
-        Node old = node(cluster, "old");
+        SimNode old = cluster.node("old");
         old.crash();
         for (String first : List.of("n1", "n2", "n3")) {
-            fleet.machines.lose(node(cluster, first));
-            Node next = fleet.start("new-" + first);
+            fleet.machines.lose(cluster.node(first));
+            SimNode next = fleet.start("new-" + first);
             within(30_000, () -> Fleet.serves(next));
         }
         cluster.runFor(15_000);
@@ -626,22 +628,22 @@ class AutopilotTest {
         SortedMap<NodeId, String> file = new TreeMap<>();
         for (int i = 1; i <= first; i++) {
             file.put(NodeId.of("n" + i), "n" + i + ":7400");
-            fleet.machines.lose(node(cluster, "n" + i));
-            Node next = fleet.start("n" + i);
+            fleet.machines.lose(cluster.node("n" + i));
+            SimNode next = fleet.start("n" + i);
             within(30_000, () -> Fleet.serves(next));
         }
         if (findOnlyTheFoundersNamesake) {
             String address =
                     fleet.latest().member(NodeId.of("n1")).orElseThrow().address();
-            world(cluster).membership(node -> new MemberSettings(List.of(address), Fleet.settings(3, "", 1)));
+            cluster.world.membership = node -> new MemberSettings(List.of(address), Fleet.settings(3, "", 1));
         }
 
-        List<Node> back = file.keySet().stream()
+        List<SimNode> back = file.keySet().stream()
                 .map(name -> fleet.machines.start(name, name, file))
                 .toList();
         cluster.runFor(20_000);
 
-        assertThat(back).allMatch(Node::isBlank);
+        assertThat(back).allMatch(SimMachines::isBlank);
         if (findOnlyTheFoundersNamesake) {
             assertThat(back.get(0).replicaStatus().orElseThrow().health().detail())
                     .containsAnyOf("another node named n1", "already a member");
@@ -652,12 +654,12 @@ class AutopilotTest {
     @Test
     void aFileWithoutMembersFormsNoCluster() {
         start("raft", 1);
-        fleet.machines.lose(node(cluster, "n1"));
+        fleet.machines.lose(cluster.node("n1"));
 
-        List<Node> alone = Stream.of("a", "b", "c").map(fleet::start).toList();
+        List<SimNode> alone = Stream.of("a", "b", "c").map(fleet::start).toList();
         cluster.runFor(20_000);
 
-        assertThat(alone).allMatch(Node::isBlank);
+        assertThat(alone).allMatch(SimMachines::isBlank);
         Health health = alone.get(0).replicaStatus().orElseThrow().health();
         assertThat(health.detail()).contains("looks for a member at [any-node:7400]");
     }

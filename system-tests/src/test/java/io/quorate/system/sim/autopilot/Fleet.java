@@ -1,8 +1,6 @@
 package io.quorate.system.sim.autopilot;
 
-import static io.quorate.testkit.sim.SimInternals.ANY_NODE;
-import static io.quorate.testkit.sim.SimInternals.await;
-import static io.quorate.testkit.sim.SimInternals.world;
+import static io.quorate.testkit.sim.SimNetwork.ANY_NODE;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
@@ -11,11 +9,11 @@ import io.quorate.api.ReplicaStatus;
 import io.quorate.internal.setup.AutopilotSettings;
 import io.quorate.internal.setup.MemberSettings;
 import io.quorate.spi.support.Ticks;
+import io.quorate.testkit.internal.life.SimMachines;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals.Machines;
-import io.quorate.testkit.sim.SimInternals.Node;
-import io.quorate.testkit.sim.SimInternals.World;
+import io.quorate.testkit.sim.SimNode;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -26,45 +24,44 @@ public final class Fleet {
     static final long REPLACE_AFTER_MILLIS = 5_000;
 
     public final SimCluster cluster;
-    public final Machines machines;
+    public final SimMachines machines;
     private final Configuration genesis;
 
     /** Starts the first members. {@code settings} gives the section of a node by its name, at each start. */
     public Fleet(SimSetup setup, Function<String, Optional<AutopilotSettings>> settings) {
-        this(World.ofLedgerBySeed(setup), List.of(ANY_NODE), settings);
+        this(new SimWorld(setup, Optional.empty(), false, setup.storesState()), List.of(ANY_NODE), settings);
     }
 
     /** Starts the first members in a given world. All nodes have the setting {@code join}, which may be empty. */
-    Fleet(World world, List<String> join, Function<String, Optional<AutopilotSettings>> settings) {
-        world.membership(
-                node -> new MemberSettings(join, settings.apply(node.id().text())));
-        cluster = world.start();
-        machines = new Machines(cluster);
-        await(cluster, () -> "the first members", () -> machines.all().stream().allMatch(Fleet::serves), 60_000);
-        genesis = machines.all().get(0).disk().epoch().configuration();
+    Fleet(SimWorld world, List<String> join, Function<String, Optional<AutopilotSettings>> settings) {
+        world.membership = node -> new MemberSettings(join, settings.apply(node.id.text()));
+        cluster = new SimCluster(world);
+        machines = new SimMachines(cluster);
+        cluster.await(() -> "the first members", () -> machines.all().stream().allMatch(Fleet::serves), 60_000);
+        genesis = machines.all().get(0).disk.epoch().configuration();
     }
 
     public static Optional<AutopilotSettings> settings(int voters, String zone, int priority) {
         return Optional.of(new AutopilotSettings(voters, Ticks.ofMillis((int) REPLACE_AFTER_MILLIS), zone, priority));
     }
 
-    public static boolean serves(Node machine) {
+    public static boolean serves(SimNode machine) {
         return machine.replicaStatus().filter(ReplicaStatus::canServe).isPresent();
     }
 
     /** Starts a node with an empty directory at a new address. */
-    public Node start(String name) {
+    public SimNode start(String name) {
         return start(name, machines.newPlace(NodeId.of(name)));
     }
 
     /** Starts a node with an empty directory. A machine at the same place is lost. */
-    Node start(String name, NodeId place) {
+    SimNode start(String name, NodeId place) {
         return machines.start(NodeId.of(name), place, new TreeMap<>());
     }
 
     /** Returns the newest decided configuration. */
     public Configuration latest() {
-        List<Configuration> later = world(cluster).configurations();
+        List<Configuration> later = cluster.world.safety.configurations();
         return later.isEmpty() ? genesis : later.get(later.size() - 1);
     }
 
@@ -77,7 +74,7 @@ public final class Fleet {
     }
 
     /** Returns the machines of some members, if they serve. */
-    public List<Node> serving(List<Member> members) {
+    public List<SimNode> serving(List<Member> members) {
         return machines.present(members).stream().filter(Fleet::serves).toList();
     }
 

@@ -1,7 +1,6 @@
 package io.quorate.system.sim.autopilot;
 
-import static io.quorate.testkit.sim.SimInternals.ANY_NODE;
-import static io.quorate.testkit.sim.SimInternals.node;
+import static io.quorate.testkit.sim.SimNetwork.ANY_NODE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -18,9 +17,9 @@ import io.quorate.system.sim.overload.BusyCluster.Work;
 import io.quorate.system.sim.overload.Calls;
 import io.quorate.testkit.internal.engine.SlowTask;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals.Node;
-import io.quorate.testkit.sim.SimInternals.World;
+import io.quorate.testkit.sim.SimNode;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -69,19 +68,19 @@ class GoodVotersStayTest {
     }
 
     private void start(SimSetup setup) {
-        start(World.ofLedger(setup));
+        start(SimWorld.ofLedger(setup));
     }
 
     private void startShop() {
-        World world = World.of(setup(), SHOP);
-        world.slowTasks(true);
+        SimWorld world = SimWorld.of(setup(), SHOP);
+        world.hasSlowTasks = true;
         start(world);
     }
 
-    private void start(World world) {
+    private void start(SimWorld world) {
         fleet = new Fleet(world, List.of(ANY_NODE), node -> Fleet.settings(3, "", node.equals(preferred) ? 2 : 1));
         cluster = fleet.cluster;
-        Node standby = fleet.start("n4");
+        SimNode standby = fleet.start("n4");
         within(10_000, () -> Fleet.serves(standby));
         cluster.runFor(STEADY_MILLIS);
         configuration = fleet.latest().id();
@@ -146,7 +145,7 @@ class GoodVotersStayTest {
 
         assertThat(millisOfCatchUp(voter)).isGreaterThan(LONG_MILLIS);
 
-        assertThat(node(cluster, voter).snapshotsFetched()).isPositive();
+        assertThat(cluster.node(voter).disk.snapshots.fetched()).isPositive();
         assertSameMembers();
     }
 
@@ -172,7 +171,7 @@ class GoodVotersStayTest {
         within(5_000, cluster.snapshot(voter).toCompletableFuture()::isDone);
         new Calls(cluster).burst(1, () -> shop(voter).propose(new Work(100))).finish();
         SnapshotFormat<Shop> usual = Shop.format(Shop.Release.FIXED);
-        node(cluster, voter).install(SHOP.snapshots(new SnapshotFormat<>() {
+        cluster.node(voter).install(SHOP.snapshots(new SnapshotFormat<>() {
             @Override
             public void save(Shop shop, OutputStream out) throws IOException {
                 usual.save(shop, out);
@@ -221,7 +220,7 @@ class GoodVotersStayTest {
     }
 
     private void degrade(List<String> nodes) {
-        nodes.forEach(node -> node(cluster, node).breakLedger());
+        nodes.forEach(node -> cluster.node(node).life().orElseThrow().ledger.breakDown());
         cluster.propose("n4", "c" + ++commands);
         within(
                 1_000,
@@ -303,7 +302,7 @@ class GoodVotersStayTest {
 
         for (int i = 0; i < 3; i++) {
             cluster.runFor(leadingMillis);
-            node(cluster, preferred).pause(3_000_000);
+            cluster.node(preferred).pause(3_000_000);
             cluster.runFor(3_000);
             assertThat(leader()).isNotEqualTo(preferred);
             long begin = cluster.nowMillis();

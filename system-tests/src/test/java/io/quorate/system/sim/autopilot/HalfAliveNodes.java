@@ -1,18 +1,18 @@
 package io.quorate.system.sim.autopilot;
 
-import static io.quorate.testkit.sim.SimInternals.ANY_NODE;
-import static io.quorate.testkit.sim.SimInternals.world;
+import static io.quorate.testkit.sim.SimNetwork.ANY_NODE;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.spi.support.Randomness;
+import io.quorate.testkit.internal.life.Ailment;
+import io.quorate.testkit.internal.life.SimMachines;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals.Machines;
-import io.quorate.testkit.sim.SimInternals.Node;
-import io.quorate.testkit.sim.SimInternals.World;
+import io.quorate.testkit.sim.SimNode;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -54,13 +54,13 @@ final class HalfAliveNodes {
     private final boolean hasPriorities;
     private final boolean hasJoin;
     private final Map<String, Traits> traits = new TreeMap<>();
-    private final Map<Node, Trouble> troubled = new LinkedHashMap<>();
+    private final Map<SimNode, Trouble> troubled = new LinkedHashMap<>();
     /** The time from which a member at its address has been of no use. */
     private final Map<Member, Long> lost = new LinkedHashMap<>();
     /** The members whose name or address a node with an empty directory has taken. */
     private final Set<Member> wiped = new LinkedHashSet<>();
 
-    private final List<Node> successors = new ArrayList<>();
+    private final List<SimNode> successors = new ArrayList<>();
 
     HalfAliveNodes(SimSetup setup) {
         random = Randomness.of(setup.seed(), "half alive");
@@ -70,7 +70,7 @@ final class HalfAliveNodes {
         hasPriorities = random.chance(0.5);
         hasJoin = random.chance(0.5);
         fleet = new Fleet(
-                World.ofLedger(setup.withNodes(first)),
+                SimWorld.ofLedger(setup.withNodes(first)),
                 hasJoin ? List.of(ANY_NODE) : List.of(),
                 name -> Fleet.settings(wanted, traits(name).zone, traits(name).priority));
         cluster = fleet.cluster;
@@ -90,14 +90,14 @@ final class HalfAliveNodes {
     }
 
     /** Returns the machines without a fault, whether they are members or not. */
-    List<Node> usable() {
+    List<SimNode> usable() {
         return fleet.machines.all().stream()
                 .filter(machine -> !troubled.containsKey(machine))
                 .toList();
     }
 
     /** Returns the usable machines of some members, if they run at the addresses of these members. */
-    List<Node> usable(List<Member> members) {
+    List<SimNode> usable(List<Member> members) {
         return fleet.machines.present(members).stream()
                 .filter(machine -> !troubled.containsKey(machine))
                 .toList();
@@ -110,7 +110,8 @@ final class HalfAliveNodes {
     /** True if only the state machine of a member has a fault. */
     boolean stillVotes(Member member) {
         return fleet.machines.all().stream()
-                .filter(machine -> machine.running() && machine.member().equals(member))
+                .filter(machine ->
+                        machine.running() && SimMachines.member(machine).equals(member))
                 .map(troubled::get)
                 .anyMatch(trouble -> trouble == Trouble.DEGRADED || trouble == Trouble.HUNG_STATE_MACHINE);
     }
@@ -126,7 +127,7 @@ final class HalfAliveNodes {
     /** True for a node that has started with an empty directory in the place of a member. */
     boolean isSuccessor(Member member) {
         return successors.stream()
-                .anyMatch(machine -> machine.disk().incarnation().equals(Optional.of(member.incarnation())));
+                .anyMatch(machine -> machine.disk.incarnation().equals(Optional.of(member.incarnation())));
     }
 
     void tell(String event) {
@@ -140,19 +141,19 @@ final class HalfAliveNodes {
         tell(name + " starts");
     }
 
-    private Node start(NodeId name, NodeId place) {
+    private SimNode start(NodeId name, NodeId place) {
         return hasJoin
                 ? fleet.start(name.text(), place)
                 : fleet.machines.start(
                         name,
                         place,
                         usable(fleet.latest().members()).stream()
-                                .filter(known -> !known.id().equals(name))
+                                .filter(known -> !known.id.equals(name))
                                 .toList());
     }
 
     /** True if all configurations that may be in force keep a quorum of usable voters without some machines. */
-    boolean canSpare(List<Node> victims) {
+    boolean canSpare(List<SimNode> victims) {
         Stream<Configuration> proposed = usable().stream()
                 .flatMap(machine -> machine.replicaStatus().flatMap(ReplicaStatus::configuration).stream())
                 .filter(known -> known.id() > fleet.latest().id());
@@ -165,12 +166,12 @@ final class HalfAliveNodes {
     }
 
     /** Begins a fault. Only {@link Trouble#WIPED_AND_SWAPPED} has two victims. */
-    void begin(Trouble trouble, List<Node> victims) {
-        Node victim = victims.get(0);
-        tell(trouble + " " + Machines.places(victims) + ", the leader is "
+    void begin(Trouble trouble, List<SimNode> victims) {
+        SimNode victim = victims.get(0);
+        tell(trouble + " " + SimMachines.places(victims) + ", the leader is "
                 + cluster.leader().orElse("unknown"));
-        victims.forEach(one -> lost.put(one.member(), cluster.nowMillis()));
-        world(cluster).disturbed();
+        victims.forEach(one -> lost.put(SimMachines.member(one), cluster.nowMillis()));
+        cluster.world.claims.disturbed();
         switch (trouble) {
             case MOVED -> fleet.machines.move(victim);
             case WIPED, WIPED_AND_SWAPPED -> wipe(victims);
@@ -178,20 +179,20 @@ final class HalfAliveNodes {
         }
     }
 
-    private void disable(Node victim, Trouble trouble) {
+    private void disable(SimNode victim, Trouble trouble) {
         troubled.put(victim, trouble);
         switch (trouble) {
             case DEAD -> victim.crash();
-            case DEGRADED -> victim.breakLedger();
+            case DEGRADED -> victim.life().orElseThrow().ledger.breakDown();
             case RESTART_LOOP ->
                 fleet.machines.restartInALoop(victim, random.between(100, 1_000), random.between(2_500, 4_000));
-            default -> fleet.machines.impair(victim, trouble.name());
+            default -> fleet.machines.impair(victim, Ailment.valueOf(trouble.name()));
         }
     }
 
     /** Keeps the nodes down that restart in a loop, and returns true if there are any. */
     boolean freezeLoops() {
-        List<Node> looping = troubled.keySet().stream()
+        List<SimNode> looping = troubled.keySet().stream()
                 .filter(machine -> troubled.get(machine) == Trouble.RESTART_LOOP)
                 .toList();
         fleet.machines.stop(looping);
@@ -199,19 +200,19 @@ final class HalfAliveNodes {
     }
 
     /** Two nodes exchange their addresses. A single one keeps its name, its address, or both. */
-    private void wipe(List<Node> victims) {
-        victims.forEach(victim -> wiped.add(victim.member()));
+    private void wipe(List<SimNode> victims) {
+        victims.forEach(victim -> wiped.add(SimMachines.member(victim)));
         victims.forEach(fleet.machines::lose);
-        Node one = victims.get(0);
+        SimNode one = victims.get(0);
         if (victims.size() == 2) {
-            successors.add(start(one.id(), victims.get(1).place()));
-            successors.add(start(victims.get(1).id(), one.place()));
+            successors.add(start(one.id, victims.get(1).place));
+            successors.add(start(victims.get(1).id, one.place));
             return;
         }
         long variant = random.below(4);
-        NodeId name = variant == 0 ? NodeId.of("n" + (traits.size() + 1)) : one.id();
-        traits.putIfAbsent(name.text(), traits(one.id().text()));
-        NodeId place = variant == 1 ? fleet.machines.newPlace(name) : one.place();
+        NodeId name = variant == 0 ? NodeId.of("n" + (traits.size() + 1)) : one.id;
+        traits.putIfAbsent(name.text(), traits(one.id.text()));
+        NodeId place = variant == 1 ? fleet.machines.newPlace(name) : one.place;
         successors.add(start(name, place));
         tell(name + " starts at " + place);
     }

@@ -1,17 +1,14 @@
 package io.quorate.system.sim.autopilot;
 
-import static io.quorate.testkit.sim.SimInternals.world;
-
 import io.quorate.api.Configuration;
 import io.quorate.api.Metric;
 import io.quorate.spi.support.Randomness;
 import io.quorate.system.sim.autopilot.HalfAliveNodes.Trouble;
+import io.quorate.testkit.internal.life.SimMachines;
 import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimFailure;
-import io.quorate.testkit.sim.SimInternals;
-import io.quorate.testkit.sim.SimInternals.Machines;
-import io.quorate.testkit.sim.SimInternals.Node;
+import io.quorate.testkit.sim.SimNode;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +50,7 @@ final class HalfAliveRun {
         cluster = fleet.cluster;
         oracle = new ToleranceOracle(nodes);
         leader = cluster.leader();
-        nodes.tell(Machines.text(fleet.latest()));
+        nodes.tell(SimMachines.text(fleet.latest()));
     }
 
     /** Returns a finding with its story, or an empty text. */
@@ -70,7 +67,7 @@ final class HalfAliveRun {
     }
 
     private static SimFailure failure(String finding) {
-        return SimInternals.failure(finding, null);
+        return new SimFailure(finding, null);
     }
 
     private void causeTrouble() {
@@ -105,7 +102,7 @@ final class HalfAliveRun {
         Trouble trouble = random.any(List.of(Trouble.values()));
         int count = trouble == Trouble.WIPED_AND_SWAPPED ? 2 : 1;
         for (int attempt = 0; attempt < 6; attempt++) {
-            List<Node> victims = random.some(candidates(), count);
+            List<SimNode> victims = random.some(candidates(), count);
             boolean areVoters = nodes.usable(fleet.latest().voters()).containsAll(victims);
             if (victims.size() < count || !nodes.canSpare(victims)) {
                 continue;
@@ -128,7 +125,7 @@ final class HalfAliveRun {
         }
     }
 
-    private List<Node> candidates() {
+    private List<SimNode> candidates() {
         return nodes.usable(
                 random.chance(0.6) ? fleet.latest().voters() : fleet.latest().members());
     }
@@ -155,25 +152,25 @@ final class HalfAliveRun {
     }
 
     private void propose() {
-        List<Node> serving = serving();
+        List<SimNode> serving = serving();
         if (!serving.isEmpty()) {
-            cluster.propose(random.any(serving).id().text(), "c" + ++commands);
+            cluster.propose(random.any(serving).id.text(), "c" + ++commands);
         }
     }
 
-    private List<Node> serving() {
+    private List<SimNode> serving() {
         return nodes.usable(fleet.latest().members()).stream()
                 .filter(Fleet::serves)
                 .toList();
     }
 
     private void observe() {
-        List<Configuration> decided = world(cluster).configurations();
+        List<Configuration> decided = cluster.world.safety.configurations();
         while (judged < decided.size()) {
             Configuration next = decided.get(judged++);
             lastChange = cluster.nowMillis();
             if (!next.isJoint()) {
-                nodes.tell(Machines.text(next));
+                nodes.tell(SimMachines.text(next));
             }
             oracle.faultOfStep(next).ifPresent(finding -> {
                 throw failure(finding);
@@ -203,7 +200,7 @@ final class HalfAliveRun {
     private Map<String, Integer> claims() {
         Map<String, Integer> claims = new TreeMap<>();
         serving()
-                .forEach(machine -> claims.put(machine.id().text(), (int)
+                .forEach(machine -> claims.put(machine.id.text(), (int)
                         machine.replica().orElseThrow().metrics().value(Metric.FAILURE_TOLERANCE)));
         return claims;
     }
@@ -225,13 +222,13 @@ final class HalfAliveRun {
             throw failure("the metric is " + claims + ", although " + least + " voters may fail");
         }
         int most = claims.values().stream().max(Integer::compare).orElse(0);
-        List<Node> stopped = random.some(nodes.usable(present.voters()), most);
+        List<SimNode> stopped = random.some(nodes.usable(present.voters()), most);
         fleet.machines.stop(stopped);
-        nodes.tell("the metric is " + claims + ", so " + Machines.places(stopped) + " stop");
+        nodes.tell("the metric is " + claims + ", so " + SimMachines.places(stopped) + " stop");
         List<Operation> asked = new ArrayList<>();
         for (int i = 0; i < 20 && asked.stream().noneMatch(Operation::isDecided); i++) {
             random.some(nodes.usable(present.voters()), 1)
-                    .forEach(voter -> asked.add(cluster.propose(voter.id().text(), "c" + ++commands)));
+                    .forEach(voter -> asked.add(cluster.propose(voter.id.text(), "c" + ++commands)));
             cluster.runUntil(() -> asked.stream().anyMatch(Operation::isDecided), COMMAND_MILLIS);
         }
         // A change of the voters cannot help, because the present ones would have to decide it.

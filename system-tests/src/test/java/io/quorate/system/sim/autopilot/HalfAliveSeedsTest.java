@@ -1,11 +1,11 @@
 package io.quorate.system.sim.autopilot;
 
-import static io.quorate.testkit.sim.SimInternals.runSeeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.system.sim.Level;
+import io.quorate.testkit.internal.search.Seeds;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.List;
 import java.util.function.Function;
@@ -38,7 +38,7 @@ class HalfAliveSeedsTest {
 
     private static void search(String protocol, int seeds, Function<SimSetup, String> run) {
         ProtocolFactory factory = Quorate.with().protocol(protocol);
-        List<String> results = runSeeds(seed -> SimSetup.of(factory, seed), FROM, seeds, run);
+        List<String> results = Seeds.results(seed -> SimSetup.of(factory, seed), FROM, seeds, run);
         assertThat(results).hasSize(seeds);
         List<String> findings = results.stream().filter(text -> !text.isEmpty()).toList();
         assertThat(findings.size())

@@ -1,7 +1,5 @@
 package io.quorate.system.sim.autopilot;
 
-import static io.quorate.testkit.sim.SimInternals.node;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -12,7 +10,7 @@ import io.quorate.spi.support.Ticks;
 import io.quorate.system.Repository;
 import io.quorate.testkit.ForwardingTransport;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals.Node;
+import io.quorate.testkit.sim.SimNode;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -41,7 +39,7 @@ final class Pods {
     /** The object in the API server. */
     static final class Pod {
         final int revision;
-        private Optional<Node> node = Optional.empty();
+        private Optional<SimNode> node = Optional.empty();
         private long startsAt;
         private long probeAt;
         private long endsAt = Long.MAX_VALUE;
@@ -90,7 +88,7 @@ final class Pods {
     final SimCluster cluster;
     final Map<String, Pod> all = new TreeMap<>();
     /** The machine of the last pod of each name, which has its volume. */
-    final Map<String, Node> volumes = new TreeMap<>();
+    final Map<String, SimNode> volumes = new TreeMap<>();
 
     /** True if {@code address} is the IP address of the pod, and not its name. */
     boolean usesPodIp;
@@ -114,13 +112,12 @@ final class Pods {
                 setup.withNodes(replicas),
                 node -> Optional.of(new AutopilotSettings(voters, Ticks.ofMillis(replaceAfterMillis), "", 1)));
         cluster = fleet.cluster;
-        world(cluster)
-                .names((place, address) ->
-                        !caches.containsKey(place) || !caches.get(place).isStale(address));
+        cluster.world.network.names = (place, address) ->
+                !caches.containsKey(place) || !caches.get(place).isStale(address);
         // The first processes have no DNS cache, so the pods begin with a restart.
         for (String name : cluster.names()) {
             cluster.crash(name);
-            volumes.put(name, node(cluster, name));
+            volumes.put(name, cluster.node(name));
             create(name, 0, 0);
         }
         decidedAt = cluster.nowMillis();
@@ -153,7 +150,7 @@ final class Pods {
 
     /** Ends a pod at once, as the loss of its machine does. */
     void kill(String name) {
-        all.remove(name).node.ifPresent(Node::crash);
+        all.remove(name).node.ifPresent(SimNode::crash);
     }
 
     void loseVolume(String name) {
@@ -182,11 +179,11 @@ final class Pods {
     private void kubelet(String name, Pod pod) {
         long now = cluster.nowMillis();
         if (now >= pod.endsAt) {
-            if (pod.node.filter(Node::running).isPresent()) {
+            if (pod.node.filter(SimNode::running).isPresent()) {
                 pod.node.orElseThrow().close();
             } else {
                 all.remove(name);
-                pod.node.ifPresent(node -> caches.remove(node.place()));
+                pod.node.ifPresent(node -> caches.remove(node.place));
             }
         } else if (pod.node.isEmpty() && now >= pod.startsAt) {
             pod.node = Optional.of(start(name));
@@ -197,19 +194,19 @@ final class Pods {
         }
     }
 
-    private Node start(String name) {
+    private SimNode start(String name) {
         NodeId id = NodeId.of(name);
-        Node node = volumes.get(name);
+        SimNode node = volumes.get(name);
         if (usesPodIp) {
             node = node == null ? fleet.start(name) : fleet.machines.move(node);
         } else {
             node = node == null ? fleet.machines.setUp(id, id, firstMembers()) : node;
             // The worst case: each cache has just been filled.
             caches.values().forEach(cache -> cache.staleUntil.put(name + ":7400", cluster.nowMillis() + cacheMillis));
-            node.around(transport -> {
+            node.around = transport -> {
                 caches.put(id, new CachedNames(transport));
                 return caches.get(id);
-            });
+            };
             node.start();
         }
         volumes.put(name, node);

@@ -4,13 +4,15 @@ import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaStatus;
+import io.quorate.internal.data.Identity;
+import io.quorate.internal.data.IdentityFormat;
+import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimFailure;
-import io.quorate.testkit.sim.SimInternals;
-import io.quorate.testkit.sim.SimInternals.Node;
-import io.quorate.testkit.sim.SimInternals.World;
+import io.quorate.testkit.sim.SimNode;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +33,7 @@ final class RestartsInMemory {
     private static final long PATIENCE_MILLIS = 60_000;
 
     private final Randomness random;
-    private final World world;
+    private final SimWorld world;
     private final Fleet fleet;
     private final SimCluster cluster;
     private final List<NodeId> names;
@@ -53,8 +55,9 @@ final class RestartsInMemory {
         int laterPriority = random.any(List.of(1, 2));
         story.add(
                 "seed " + setup.seed() + ": " + names + ", redial " + redialMillis + " ms, priority " + laterPriority);
-        world = World.ofLedger(setup);
-        world.forgetsLogs(redialMillis);
+        world = SimWorld.ofLedger(setup);
+        world.forgetsLogs = true;
+        world.network.redialMicros = 1_000L * redialMillis;
         fleet = new Fleet(
                 world,
                 List.of(),
@@ -90,10 +93,10 @@ final class RestartsInMemory {
 
     /** Restarts the nodes that still belong to a cluster whose majority is lost, one by one. */
     private void restartSurvivors() {
-        List<Node> survivors = withData().toList();
-        boolean isNew = survivors.stream().anyMatch(node -> !node.genesis().equals(lostGenesis));
+        List<SimNode> survivors = withData().toList();
+        boolean isNew = survivors.stream().anyMatch(node -> !genesis(node).equals(lostGenesis));
         if (!isNew) {
-            restart(survivors.stream().map(Node::id).toList());
+            restart(survivors.stream().map(machine -> machine.id).toList());
         }
         hasLostMajority = false;
     }
@@ -116,8 +119,8 @@ final class RestartsInMemory {
         List<Configuration> known = withData()
                 .flatMap(node -> node.replicaStatus().flatMap(ReplicaStatus::configuration).stream())
                 .toList();
-        Optional<Configuration> genesis = withData().findFirst().flatMap(Node::genesis);
-        fleet.machines.all().stream().filter(node -> node.id().equals(name)).forEach(fleet.machines::lose);
+        Optional<Configuration> genesis = withData().findFirst().flatMap(RestartsInMemory::genesis);
+        fleet.machines.all().stream().filter(node -> node.id.equals(name)).forEach(fleet.machines::lose);
         if (known.stream().anyMatch(one -> lacksMajority(one.voters()) || lacksMajority(one.leaving()))) {
             hasLostMajority = true;
             lostGenesis = genesis;
@@ -135,16 +138,16 @@ final class RestartsInMemory {
         fleet.machines.start(name, name, firstMembers);
     }
 
-    private Stream<Node> withData() {
+    private Stream<SimNode> withData() {
         return fleet.machines.all().stream()
-                .filter(node -> node.running() && node.genesis().isPresent());
+                .filter(node -> node.running() && genesis(node).isPresent());
     }
 
     private void awaitService() {
         BooleanSupplier allServe = () -> fleet.machines.all().stream().allMatch(Fleet::serves);
         for (long end = cluster.nowMillis() + PATIENCE_MILLIS; !allServe.getAsBoolean(); runFor(STEP_MILLIS)) {
             if (cluster.nowMillis() > end) {
-                throw SimInternals.failure("the nodes do not serve again", null);
+                throw new SimFailure("the nodes do not serve again", null);
             }
         }
         story.add(cluster.nowMillis() + " ms: all serve");
@@ -152,13 +155,18 @@ final class RestartsInMemory {
 
     private void runFor(long millis) {
         for (long end = cluster.nowMillis() + millis; cluster.nowMillis() < end; cluster.runFor(STEP_MILLIS)) {
-            if (withData().map(Node::genesis).distinct().count() > 1) {
-                throw SimInternals.failure("a second cluster has formed", null);
+            if (withData().map(RestartsInMemory::genesis).distinct().count() > 1) {
+                throw new SimFailure("a second cluster has formed", null);
             }
             if (!hasLostHistory && random.chance(0.1)) {
                 random.some(withData().filter(Fleet::serves).toList(), 1)
-                        .forEach(node -> cluster.propose(node.id().text(), "c" + ++commands));
+                        .forEach(node -> cluster.propose(node.id.text(), "c" + ++commands));
             }
         }
+    }
+
+    /** Returns the first configuration of the cluster to which a machine's directory belongs. */
+    private static Optional<Configuration> genesis(SimNode machine) {
+        return machine.disk.cell(Cell.IDENTITY).map(IdentityFormat::identity).flatMap(Identity::genesis);
     }
 }

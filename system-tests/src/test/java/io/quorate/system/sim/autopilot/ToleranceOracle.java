@@ -2,8 +2,8 @@ package io.quorate.system.sim.autopilot;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
-import io.quorate.testkit.sim.SimInternals.Machines;
-import io.quorate.testkit.sim.SimInternals.Node;
+import io.quorate.testkit.internal.life.SimMachines;
+import io.quorate.testkit.sim.SimNode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -138,13 +138,13 @@ final class ToleranceOracle {
     /** Returns what keeps the present configuration from being the best that the usable nodes allow. */
     Optional<String> shortfall() {
         Configuration present = nodes.fleet.latest();
-        List<Node> outside = new ArrayList<>(nodes.usable());
+        List<SimNode> outside = new ArrayList<>(nodes.usable());
         outside.removeAll(nodes.usable(present.members()));
         List<Member> standbys = usable(present.learners(), now());
         if (present.isJoint()) {
             return Optional.of("the configuration stays joint");
         } else if (!outside.isEmpty()) {
-            return Optional.of("the usable nodes at " + Machines.places(outside) + " are no members there");
+            return Optional.of("the usable nodes at " + SimMachines.places(outside) + " are no members there");
         } else if (canReplace(standbys)) {
             return Optional.of("a voter of no use keeps its vote beside a usable standby");
         } else if (voters.size() < mostVoters - excused) {

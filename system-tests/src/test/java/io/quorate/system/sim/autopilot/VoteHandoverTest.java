@@ -1,6 +1,5 @@
 package io.quorate.system.sim.autopilot;
 
-import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -11,7 +10,7 @@ import io.quorate.spi.support.Ticks;
 import io.quorate.system.sim.Level;
 import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals.Node;
+import io.quorate.testkit.sim.SimNode;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,7 +47,7 @@ class VoteHandoverTest {
     private void start(SimSetup setup, String... standbys) {
         fleet = new Fleet(setup, node -> files.getOrDefault(node, settings("", 1)));
         cluster = fleet.cluster;
-        List<Node> started = Stream.of(standbys).map(fleet::start).toList();
+        List<SimNode> started = Stream.of(standbys).map(fleet::start).toList();
         within(10_000, () -> started.stream().allMatch(Fleet::serves));
         cluster.runFor(standbys.length == 0 ? 0 : 2_000);
     }
@@ -63,7 +62,7 @@ class VoteHandoverTest {
     }
 
     private void closeWithin(long millis, String... nodes) {
-        Stream.of(nodes).forEach(name -> node(cluster, name).close());
+        Stream.of(nodes).forEach(name -> cluster.node(name).close());
         within(millis, () -> Stream.of(nodes).noneMatch(cluster::isUp));
     }
 
@@ -110,7 +109,7 @@ class VoteHandoverTest {
     @ValueSource(strings = {"omnipaxos", "raft"})
     void aVoterWaitsForAStandbyThatHasJustBecomeReady(String protocol) {
         start(protocol, 3);
-        Node next = fleet.start("n4");
+        SimNode next = fleet.start("n4");
         within(10_000, () -> Fleet.serves(next));
 
         closeWithin(3_000, "n1");
@@ -122,7 +121,7 @@ class VoteHandoverTest {
     @ValueSource(strings = {"omnipaxos", "raft"})
     void aVoterWaitsForAStandbyThatPauses(String protocol) {
         start(protocol, 1, "n2");
-        node(cluster, "n2").pause(3_000_000);
+        cluster.node("n2").pause(3_000_000);
         cluster.runFor(1_200);
 
         closeWithin(5_000, "n1");
@@ -151,7 +150,7 @@ class VoteHandoverTest {
     void aStandbyThatClosesAsItGetsTheVoteDoesNotTakeItAway(String protocol) {
         for (int delay = 0; delay < 150; delay += Level.isDeep() ? 5 : 25) {
             start(protocol, 3, "n4", "n5");
-            node(cluster, "n1").close();
+            cluster.node("n1").close();
             cluster.runFor(delay);
 
             closeWithin(3_000, "n4");
@@ -179,7 +178,7 @@ class VoteHandoverTest {
     void aStopOfAllNodesDoesNotWaitAndTheyServeAgain(String protocol) {
         for (int delay : List.of(0, 20, 45)) {
             start(protocol, 3, "n4", "n5");
-            List.of("n1", "n2", "n3").forEach(voter -> node(cluster, voter).close());
+            List.of("n1", "n2", "n3").forEach(voter -> cluster.node(voter).close());
             cluster.runFor(delay);
 
             closeWithin(HANDOVER_MILLIS, "n4", "n5");
@@ -236,7 +235,7 @@ class VoteHandoverTest {
         start(protocol, 3, "n4");
         List<Operation> writes = new ArrayList<>();
         for (String restarted : cluster.names()) {
-            node(cluster, restarted).close();
+            cluster.node(restarted).close();
             while (cluster.isUp(restarted)) {
                 cluster.others(restarted)
                         .forEach(node -> writes.add(cluster.propose(node, node + "-" + cluster.nowMillis())));

@@ -8,10 +8,11 @@ import io.quorate.coordination.Lease;
 import io.quorate.system.sim.Level;
 import io.quorate.system.sim.clients.ClientFailoverTest.Containing;
 import io.quorate.system.sim.clients.ClientFailoverTest.Journal;
+import io.quorate.testkit.internal.life.UserProcess;
 import io.quorate.testkit.sim.Fault;
+import io.quorate.testkit.sim.SimBalancer;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +49,9 @@ class BalancerTest {
 
     private void connect(List<String> nodes, boolean hidesMembers) {
         backends = nodes;
-        process = SimInternals.clientOfBalancer(cluster, SimulatedService.MACHINE, () -> backends, hidesMembers);
+        SimBalancer balancer = new SimBalancer(
+                () -> backends.stream().map(name -> cluster.node(name).place).toList(), hidesMembers);
+        process = new SimClient<>(cluster, SimulatedService.MACHINE, balancer);
         millisOfWrite();
         cluster.runFor(1_500);
     }
@@ -78,11 +81,12 @@ class BalancerTest {
     @Test
     void closedConnectionsCostNoCommandAndNoLease() {
         connectThroughBalancer(setup);
-        Coordination coordination = Coordination.of(SimInternals.inProcess(process.client(), cluster, () -> 1));
+        Coordination coordination =
+                Coordination.of(UserProcess.offeredBy(process.client(), cluster, () -> 1, () -> true));
         Lease lease = service.await(coordination.lock("job").request(Duration.ofSeconds(10)));
 
         for (long pause : List.of(3_000, 100, 100, 100, 100, 100, 4_000, 4_000)) {
-            SimInternals.breakConnection(process);
+            process.breakConnection();
             assertThat(millisOfWrite()).isLessThan(300);
             cluster.runFor(pause);
         }
@@ -93,7 +97,7 @@ class BalancerTest {
     void theClientReturnsSoonAfterTheBalancerHasRestarted() {
         connectThroughBalancer(setup);
         backends = List.of();
-        SimInternals.breakConnection(process);
+        process.breakConnection();
         cluster.runFor(3_000);
 
         backends = cluster.names();
@@ -114,7 +118,7 @@ class BalancerTest {
     void theClientFindsTheLeaderIfNodesDoNotForward() {
         connectThroughBalancer(ClientFailoverTest.withoutForwarding(setup));
 
-        SimInternals.breakConnection(process);
+        process.breakConnection();
         assertThat(millisOfWrite()).isLessThan(300);
         cluster.crash(service.leader());
         assertThat(millisOfWrite()).isLessThan(2_000);

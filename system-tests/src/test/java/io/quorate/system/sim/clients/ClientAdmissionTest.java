@@ -1,12 +1,11 @@
 package io.quorate.system.sim.clients;
 
-import static io.quorate.testkit.sim.SimInternals.ledgerCommand;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
 import io.quorate.api.Client;
 import io.quorate.api.Command;
+import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Subscriber;
@@ -15,10 +14,9 @@ import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.testkit.sim.Ledger;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
-import io.quorate.testkit.sim.SimInternals.World;
 import io.quorate.testkit.sim.SimRelease;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Remote clients work with a node that has little memory for its answers. */
 class ClientAdmissionTest {
-    private final SimCluster cluster = World.ofRemoteLedger(tightSetup()).start();
+    private final SimCluster cluster = new SimCluster(SimWorld.ofRemoteLedger(tightSetup()));
 
     private static SimSetup tightSetup() {
         ReplicaLimits usual = ReplicaLimits.DEFAULT;
@@ -40,17 +38,17 @@ class ClientAdmissionTest {
                 usual.tailBytes(),
                 usual.inboxBytes(),
                 usual.waitingReads());
-        return SimInternals.withLimits(SimSetup.of(Quorate.with().protocol("raft"), 1), tight)
-                .withPart(Coordination.MACHINE);
+        return SimSetup.of(Quorate.with().protocol("raft"), 1).with(tight).withPart(Coordination.MACHINE);
     }
 
     private Client<Ledger> clientOfAnotherRelease() {
-        StateMachine<Ledger> newer = world(cluster).ledgerOfClient(SimRelease.SECOND_VERSION);
+        StateMachine<Ledger> newer =
+                new Ledger(NodeId.of("client"), SimRelease.SECOND_VERSION, cluster.world).machine();
         return new SimClient<>(cluster, newer, cluster.names()).client();
     }
 
     private long decide(Client<Ledger> client, String command) {
-        CompletableFuture<Outcome<Ledger.View>> outcome = client.propose(ledgerCommand(command));
+        CompletableFuture<Outcome<Ledger.View>> outcome = client.propose(Ledger.command(command));
         assertThat(cluster.runUntil(outcome::isDone, 10_000)).isTrue();
         assertThat(outcome.join()).isInstanceOf(Outcome.Decided.class);
         return ((Outcome.Decided<Ledger.View>) outcome.join()).index();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
 import io.quorate.system.sim.Level;
-import io.quorate.testkit.sim.ClientSimulation;
+import io.quorate.system.sim.searches.ClientSimulation;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

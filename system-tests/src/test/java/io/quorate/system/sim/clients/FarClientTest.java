@@ -18,7 +18,6 @@ import io.quorate.spi.support.Randomness;
 import io.quorate.system.sim.Level;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.List;
 import java.util.Optional;
@@ -165,17 +164,15 @@ class FarClientTest {
     @Test
     void aSmallBudgetOfTheNodeOverloadsNoCommand() {
         ReplicaLimits usual = ReplicaLimits.DEFAULT;
-        start(SimInternals.withLimits(
-                SETUP,
-                new ReplicaLimits(
-                        true,
-                        usual.deadlineTicks(),
-                        200_000,
-                        1_000,
-                        usual.messageBytes(),
-                        usual.tailBytes(),
-                        usual.inboxBytes(),
-                        usual.waitingReads())));
+        start(SETUP.with(new ReplicaLimits(
+                true,
+                usual.deadlineTicks(),
+                200_000,
+                1_000,
+                usual.messageBytes(),
+                usual.tailBytes(),
+                usual.inboxBytes(),
+                usual.waitingReads())));
         assertDecided(burst(far().client(), new Step(), 10_000));
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.system.sim.clients;
 
-import static io.quorate.testkit.sim.SimInternals.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -9,6 +8,7 @@ import io.quorate.api.Context;
 import io.quorate.api.Outcome;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.StateMachine;
+import io.quorate.testkit.internal.life.SimOperator;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
@@ -58,6 +58,6 @@ class ForgottenSinceTest {
     }
 
     private String notes() throws IOException {
-        return String.join("; ", admin(cluster, node()).status().notes());
+        return String.join("; ", SimOperator.at(cluster, node()).status().notes());
     }
 }

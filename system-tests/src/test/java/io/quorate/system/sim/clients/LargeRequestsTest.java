@@ -15,11 +15,11 @@ import io.quorate.coordination.Coordination;
 import io.quorate.coordination.Lease;
 import io.quorate.internal.lanes.Renewal;
 import io.quorate.spi.support.Ticks;
+import io.quorate.testkit.internal.life.UserProcess;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
-import io.quorate.testkit.sim.SimInternals.World;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,10 +82,10 @@ class LargeRequestsTest {
     private Client<Tally> client;
 
     private void start(int deadlineMillis) {
-        World world = World.of(SimSetup.of(Quorate.with().protocol("raft"), 1), MACHINE);
-        cluster = world.start();
+        SimWorld world = SimWorld.of(SimSetup.of(Quorate.with().protocol("raft"), 1), MACHINE);
+        cluster = new SimCluster(world);
         cluster.runFor(3_000);
-        process = SimInternals.client(cluster, MACHINE, List.of("n1"), Ticks.ofMillis(deadlineMillis));
+        process = new SimClient<>(cluster, MACHINE, List.of("n1"), Ticks.ofMillis(deadlineMillis));
         client = process.client();
         assertThat(await(client.propose(new Renew(10_000))).orThrow()).isZero();
     }
@@ -118,7 +118,7 @@ class LargeRequestsTest {
     void renewalsPassAnUploadAtOneMegabitThatOutlastsTheDeadline() {
         start(5_000);
         Session<Tally> session = await(client.session());
-        SimInternals.limitUpload(process, MEGABIT);
+        process.limitUpload(MEGABIT);
         var uploads = List.of(session.propose(new Put(new byte[LARGE])), session.propose(new Put(new byte[LARGE])));
 
         for (int renewals = 0; renewals < 4; renewals++) {
@@ -145,7 +145,7 @@ class LargeRequestsTest {
     private AtomicInteger keepUploading(String kind) {
         start(5_000);
         await(put(1));
-        SimInternals.limitUpload(process, 20 * MEGABIT);
+        process.limitUpload(20 * MEGABIT);
         byte[] value = new byte[LARGE / 2];
         AtomicInteger uploads = new AtomicInteger();
         Supplier<CompletableFuture<?>> upload = switch (kind) {
@@ -195,7 +195,7 @@ class LargeRequestsTest {
     void anUploadEndsAtItsDeadlineAndFreesTheLink() {
         start(3_000);
         await(put(1));
-        SimInternals.limitUpload(process, MEGABIT);
+        process.limitUpload(MEGABIT);
 
         assertThat(await(put(LARGE))).isNotInstanceOf(Outcome.Decided.class);
 
@@ -249,9 +249,9 @@ class LargeRequestsTest {
     @Test
     void aLeaseOfTenSecondsSurvivesAnUploadAtOneMegabit() {
         start(60_000);
-        Coordination coordination = Coordination.of(SimInternals.inProcess(client, cluster, () -> 1));
+        Coordination coordination = Coordination.of(UserProcess.offeredBy(client, cluster, () -> 1, () -> true));
         Lease lease = await(coordination.lock("upload").request(Duration.ofSeconds(10)));
-        SimInternals.limitUpload(process, MEGABIT);
+        process.limitUpload(MEGABIT);
         List<CompletableFuture<Outcome<Long>>> uploads = List.of(put(LARGE), put(LARGE), put(LARGE));
 
         assertThat(await(uploads.get(2)).orThrow()).isEqualTo(3);

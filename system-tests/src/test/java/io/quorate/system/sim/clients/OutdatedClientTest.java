@@ -20,11 +20,11 @@ import io.quorate.spi.Release;
 import io.quorate.spi.Transport;
 import io.quorate.spi.support.Ticks;
 import io.quorate.spi.wire.WireOutput;
+import io.quorate.testkit.internal.life.SimOperator;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
-import io.quorate.testkit.sim.SimInternals.World;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
@@ -105,14 +105,14 @@ class OutdatedClientTest {
 
     @BeforeEach
     void start() {
-        World world = World.of(SimSetup.of(Quorate.with().protocol("raft"), 1), MACHINE);
-        world.atSetUp(node -> node.around(this::rewriting));
-        cluster = world.start();
+        SimWorld world = SimWorld.of(SimSetup.of(Quorate.with().protocol("raft"), 1), MACHINE);
+        world.atSetUp = node -> node.around = this::rewriting;
+        cluster = new SimCluster(world);
         cluster.runFor(3_000);
     }
 
     private SimClient<Tally> connect() {
-        return SimInternals.client(cluster, MACHINE, List.of("n1"), Ticks.ofMillis(5_000));
+        return new SimClient<>(cluster, MACHINE, List.of("n1"), Ticks.ofMillis(5_000));
     }
 
     private Outcome<Long> add(Client<Tally> client) {
@@ -139,7 +139,7 @@ class OutdatedClientTest {
         assertThat(cluster.decided()).isEqualTo(decided);
         assertThat(health().state()).isEqualTo(Health.State.SERVING);
         assertThat(health().detail()).contains(reason);
-        assertThat(SimInternals.admin(cluster, "n1").status().status().health()).isEqualTo(health());
+        assertThat(SimOperator.at(cluster, "n1").status().status().health()).isEqualTo(health());
     }
 
     @Test
@@ -163,7 +163,7 @@ class OutdatedClientTest {
         assertThat(add(process.client()).orThrow()).isEqualTo(1);
 
         notices = ALL_NOTICES;
-        SimInternals.breakConnection(process);
+        process.breakConnection();
 
         assertThat(add(process.client()).orThrow()).isEqualTo(2);
         assertThat(cluster.names())

@@ -11,7 +11,6 @@ import io.quorate.api.StateMachine;
 import io.quorate.internal.lanes.Renewal;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +51,7 @@ class SlowUploadTest {
         SimClient<Tally> process = new SimClient<>(cluster, MACHINE, cluster.names());
         process.moveAway(20);
         assertThat(isRenewedWithin(process.client(), 10_000)).isTrue();
-        SimInternals.limitUpload(process, BYTES_PER_SECOND);
+        process.limitUpload(BYTES_PER_SECOND);
         return process;
     }
 

@@ -3,7 +3,6 @@ package io.quorate.system.sim.events;
 import static io.quorate.system.sim.events.Book.end;
 import static io.quorate.system.sim.events.Book.lost;
 import static io.quorate.system.sim.events.Book.numbers;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Client;
@@ -14,9 +13,9 @@ import io.quorate.system.sim.Protocols;
 import io.quorate.system.sim.events.Book.Fail;
 import io.quorate.system.sim.events.Book.Place;
 import io.quorate.system.sim.events.Book.Trade;
+import io.quorate.testkit.internal.life.SimDisasters;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimDisasters;
 import io.quorate.testkit.sim.SimSetup;
 import java.nio.file.Path;
 import java.util.List;
@@ -137,7 +136,7 @@ class EventHistoryTest {
         until(() -> cluster.names().stream().allMatch(this::serves));
         Client<Book> client =
                 isRemote ? new SimClient<>(cluster, Book.MACHINE, cluster.names()).client() : member("n1");
-        world(cluster).expectDegraded();
+        cluster.world.expectsDegraded = true;
         CompletableFuture<?> waiting = client.events(Trade.class, 0);
         cluster.runFor(500);
 

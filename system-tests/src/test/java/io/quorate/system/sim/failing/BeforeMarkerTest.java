@@ -1,6 +1,5 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +13,7 @@ import io.quorate.internal.data.LeaderTime;
 import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.data.SystemEntry.Verdict;
 import io.quorate.internal.data.TimeStamp;
+import io.quorate.system.sim.Hang;
 import io.quorate.system.sim.failing.Shop.Put;
 import io.quorate.system.sim.failing.Shop.Release;
 import java.io.IOException;
@@ -156,12 +156,12 @@ class BeforeMarkerTest {
     @Test
     void anEntryWaitsForAnUndecidedVerdict() {
         start(Release.FIXED);
-        cluster.sim.names().forEach(node -> node(cluster.sim, node).hangApplier(300_000));
+        cluster.sim.names().forEach(node -> Hang.applier(cluster.sim.node(node), 300_000));
         long index = appendEntryThatThrows();
         cluster.sim.runFor(50);
         logs.withholdsMarker = false;
         cluster.sim.runFor(100);
-        cluster.sim.others(leader).forEach(node -> node(cluster.sim, node).hangWriter(400_000));
+        cluster.sim.others(leader).forEach(node -> Hang.writer(cluster.sim.node(node), 400_000));
         appendFailure(1, index);
         cluster.sim.runFor(1_000);
         logs.assertAllShow("created", "first");
@@ -180,7 +180,7 @@ class BeforeMarkerTest {
         }
         appendFailure(1, index);
         cluster.sim.runFor(1_000);
-        node(cluster.sim, third).limitDisk(2_000_000);
+        cluster.sim.node(third).disk.bytesPerSecond = 2_000_000;
         cluster.sim.restart(third, machine(Release.FIXED));
         cluster.untilServing(third);
         assertThat(cluster.view(third)).hasSize(62).doesNotContain("migrated");
@@ -200,7 +200,7 @@ class BeforeMarkerTest {
         cluster.untilServing(leader);
         keepWriting();
         cluster.sim.runFor(1_000);
-        node(cluster.sim, third).limitDisk(70_000);
+        cluster.sim.node(third).disk.bytesPerSecond = 70_000;
         cluster.sim.restart(third, machine(Release.FIXED));
         cluster.sim.runFor(8_000);
         assertThat(cluster.replica(third).status().applied()).isGreaterThan(index);
@@ -306,7 +306,7 @@ class BeforeMarkerTest {
         cluster.sim.runFor(2_000);
         cluster.sim.crash(third);
         cluster.sim.restart(third, machine(Release.FIXED));
-        node(cluster.sim, third).hangApplier(8_000_000);
+        Hang.applier(cluster.sim.node(third), 8_000_000);
         cluster.sim.runFor(100);
         assertThatThrownBy(() -> cluster.admin(leader).skip(index))
                 .hasMessageContaining(third + " runs, and is not degraded");

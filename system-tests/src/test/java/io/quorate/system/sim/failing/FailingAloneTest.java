@@ -1,6 +1,5 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +18,7 @@ import io.quorate.api.Subscriber;
 import io.quorate.internal.admin.AdminRequest;
 import io.quorate.internal.admin.BackupFile;
 import io.quorate.spi.support.Ticks;
+import io.quorate.system.sim.Hang;
 import io.quorate.system.sim.failing.Shop.Pay;
 import io.quorate.system.sim.failing.Shop.Put;
 import io.quorate.system.sim.failing.Shop.Release;
@@ -197,7 +197,7 @@ class FailingAloneTest {
 
     @Test
     void theNextLeaderFindsTheVerdict() {
-        node(cluster.sim, leader).hangApplier(1_000_000);
+        Hang.applier(cluster.sim.node(leader), 1_000_000);
         CompletableFuture<Outcome<Integer>> wrong = propose(follower, "bug");
         cluster.sim.runFor(200);
         assertThat(wrong).isNotDone();

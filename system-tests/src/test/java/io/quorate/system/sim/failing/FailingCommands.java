@@ -1,7 +1,5 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.world;
-
 import io.quorate.api.Configuration;
 import io.quorate.api.Consistency;
 import io.quorate.api.NodeId;
@@ -13,7 +11,7 @@ import io.quorate.spi.support.Invariant;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
+import io.quorate.testkit.sim.SimFailure;
 import io.quorate.testkit.sim.SimSetup;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -102,8 +100,8 @@ final class FailingCommands {
                     sim.snapshotsFetched(),
                     sim.nowMillis());
         } catch (IOException | RuntimeException | AssertionError e) {
-            throw SimInternals.failure(
-                    "seed " + world(sim).setup().seed() + " at " + sim.nowMillis() + " ms: " + e.getMessage()
+            throw new SimFailure(
+                    "seed " + sim.world.setup.seed() + " at " + sim.nowMillis() + " ms: " + e.getMessage()
                             + history.findings() + "\nfaults: " + trouble + sim.statuses(),
                     e);
         }

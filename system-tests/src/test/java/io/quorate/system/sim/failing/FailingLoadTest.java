@@ -1,6 +1,5 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -15,8 +14,8 @@ import io.quorate.api.StateMachine;
 import io.quorate.testkit.internal.engine.SlowTask;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals.World;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +78,7 @@ class FailingLoadTest {
         }
 
         void assertDecidedWithin(long millis) {
-            await(sim, () -> "all answers", () -> open == 0, 60_000);
+            sim.await(() -> "all answers", () -> open == 0, 60_000);
             assertThat(outcomes).containsOnlyKeys("Decided");
             assertThat(slowestMillis).isLessThan(millis);
         }
@@ -93,11 +92,11 @@ class FailingLoadTest {
                 .failingAlone()
                 .command(1, Insert.class)
                 .command(2, Plan.class);
-        World world = World.of(SimSetup.of(Quorate.with().protocol("raft"), 1), machine);
-        world.slowTasks(rewindMillis > 0);
-        sim = world.start();
-        sim.names().forEach(node -> world.roundTrip(NodeId.of(node), roundTripMillis));
-        await(sim, () -> "a leader", () -> sim.leader().isPresent(), 30_000);
+        SimWorld world = SimWorld.of(SimSetup.of(Quorate.with().protocol("raft"), 1), machine);
+        world.hasSlowTasks = rewindMillis > 0;
+        sim = new SimCluster(world);
+        sim.names().forEach(node -> world.network.roundTrip(NodeId.of(node), roundTripMillis));
+        sim.await(() -> "a leader", () -> sim.leader().isPresent(), 30_000);
         sim.runFor(3_000);
         leader = sim.leader().orElseThrow();
     }
@@ -207,7 +206,7 @@ class FailingLoadTest {
         int beside = throughput();
         assertThat(beside).isGreaterThan(besideGoodClients * 2 / 3);
 
-        await(sim, () -> "the end of all bad commands", () -> failingClients == 0, 30_000);
+        sim.await(() -> "the end of all bad commands", () -> failingClients == 0, 30_000);
         sim.runFor(2_000);
         Tally cured = new Tally();
         clients.forEach(cured::send);
@@ -229,7 +228,7 @@ class FailingLoadTest {
         int decided = 0;
         for (long end = sim.nowMillis() + 4_000; sim.nowMillis() < end; decided++) {
             CompletableFuture<Outcome<Long>> answer = other().propose(new Insert(false));
-            await(sim, () -> "an answer", answer::isDone, 30_000);
+            sim.await(() -> "an answer", answer::isDone, 30_000);
         }
         return decided;
     }

@@ -1,12 +1,12 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.runSeeds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.system.sim.Level;
 import io.quorate.system.sim.failing.FailingCommands.Report;
+import io.quorate.testkit.internal.search.Seeds;
 import io.quorate.testkit.sim.SimSetup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,11 +23,11 @@ class FailingSeedsTest {
     @ValueSource(strings = {"omnipaxos", "raft"})
     void noAnswerIsContradictedAndNoReplicaDiffersInSilence(String protocol) {
         ProtocolFactory factory = Quorate.with().protocol(protocol);
-        Report all =
-                runSeeds(seed -> SimSetup.swarm(factory, seed), FROM, SEEDS, setup -> new FailingCommands(setup).run())
-                        .stream()
-                        .reduce(Report::plus)
-                        .orElseThrow();
+        Report all = Seeds.results(
+                        seed -> SimSetup.swarm(factory, seed), FROM, SEEDS, setup -> new FailingCommands(setup).run())
+                .stream()
+                .reduce(Report::plus)
+                .orElseThrow();
         System.out.println(protocol + ": " + SEEDS + " runs, " + all);
         assertThat(all.failed()).isGreaterThanOrEqualTo(SEEDS / 2);
         assertThat(all.disputed()).isGreaterThanOrEqualTo(SEEDS / 10);

@@ -1,6 +1,5 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -8,9 +7,10 @@ import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.state.SnapshotPolicy;
+import io.quorate.system.sim.Hang;
 import io.quorate.system.sim.failing.Shop.Put;
 import io.quorate.system.sim.failing.Shop.Release;
-import io.quorate.testkit.sim.SimDisasters;
+import io.quorate.testkit.internal.life.SimDisasters;
 import io.quorate.testkit.sim.SimSetup;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +47,7 @@ class FailureBeforeEpochTest {
         cluster.until(
                 "the next epoch",
                 () -> List.of(nodes).stream()
-                        .allMatch(node -> node(cluster.sim, node).epoch() == 1));
+                        .allMatch(node -> cluster.sim.node(node).epoch() == 1));
     }
 
     @ParameterizedTest
@@ -60,9 +60,9 @@ class FailureBeforeEpochTest {
         IntStream.range(0, 30).forEach(number -> put(leader, "name " + number));
         cluster.until(
                 "a short log",
-                () -> node(cluster.sim, leader).disk().base().index()
-                        > node(cluster.sim, third).disk().last());
-        node(cluster.sim, leader).hangApplier(1_500_000);
+                () -> cluster.sim.node(leader).disk.base().index()
+                        > cluster.sim.node(third).disk.last());
+        Hang.applier(cluster.sim.node(leader), 1_500_000);
         var unused = cluster.replica(leader).propose(new Put("bug"));
         cluster.sim.runFor(50);
         nextEpoch(leader, follower);

@@ -1,6 +1,5 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -19,6 +18,7 @@ import io.quorate.api.ReplicaStatus.Health.State;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.state.SnapshotPolicy;
+import io.quorate.system.sim.Hang;
 import io.quorate.system.sim.failing.Shop.Put;
 import io.quorate.system.sim.failing.Shop.Release;
 import io.quorate.testkit.sim.SimClient;
@@ -110,7 +110,7 @@ class LeaderVerdictTest {
     }
 
     private void hang(String node, long micros) {
-        node(sim, node).hangApplier(micros);
+        Hang.applier(sim.node(node), micros);
     }
 
     private void lead(String node) {

@@ -1,6 +1,5 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -19,6 +18,7 @@ import io.quorate.spi.Origin;
 import io.quorate.spi.Protocol;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.ProtocolSetup;
+import io.quorate.testkit.internal.life.SimMachines;
 import io.quorate.testkit.internal.oracle.ObservedDisk;
 import io.quorate.testkit.sim.SimSetup;
 import java.lang.reflect.InvocationHandler;
@@ -55,8 +55,7 @@ final class MarkerCluster {
         shop = new ShopCluster(
                 SimSetup.of(factory, seed),
                 machine,
-                node -> node.around(
-                        real -> new InjectingTransport(real, inbox(node.id().text()))));
+                node -> node.around = real -> new InjectingTransport(real, inbox(node.id.text())));
     }
 
     private static <T> T proxy(Class<T> type, InvocationHandler handler) {
@@ -97,7 +96,8 @@ final class MarkerCluster {
 
     /** Returns a process of a node that has preceded all real ones. */
     Origin earlierProcess(String node) {
-        long directory = OriginNumber.directory(node(shop.sim, node).member().incarnation());
+        long directory =
+                OriginNumber.directory(SimMachines.member(shop.sim.node(node)).incarnation());
         return new Origin(NodeId.of(node), directory << 40);
     }
 
@@ -119,7 +119,7 @@ final class MarkerCluster {
 
     /** Returns the indexes of the leaders' own entries of one kind in a node's log. */
     List<Long> indexes(String node, byte kind) {
-        ObservedDisk disk = node(shop.sim, node).disk();
+        ObservedDisk disk = shop.sim.node(node).disk;
         return all(disk)
                 .filter(index -> SystemEntry.is(kind, disk.entry(index), 0))
                 .boxed()
@@ -128,7 +128,7 @@ final class MarkerCluster {
 
     /** Returns the indexes of the clients' commands in a node's log. */
     List<Long> commands(String node) {
-        ObservedDisk disk = node(shop.sim, node).disk();
+        ObservedDisk disk = shop.sim.node(node).disk;
         return all(disk)
                 .filter(index -> disk.entry(index).kind(0) == EntryKind.COMMAND
                         && disk.entry(index).sequence(0) != SystemEntry.OF_LEADER)

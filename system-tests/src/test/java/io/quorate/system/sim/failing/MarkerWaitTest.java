@@ -1,6 +1,5 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.CommandFailedException;
@@ -14,6 +13,7 @@ import io.quorate.spi.EntryRange;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Origin;
 import io.quorate.spi.support.Randomness;
+import io.quorate.system.sim.Hang;
 import io.quorate.system.sim.failing.Shop.Put;
 import io.quorate.system.sim.failing.Shop.Release;
 import java.io.IOException;
@@ -256,7 +256,7 @@ class MarkerWaitTest {
         logs.withholdsMarker = false;
         for (String node : cluster.sim.others("n3")) {
             cluster.sim.restart(node);
-            node(cluster.sim, node).hangApplier(3_000_000);
+            Hang.applier(cluster.sim.node(node), 3_000_000);
         }
         cluster.leader();
         proposeOnAll("bug");

@@ -1,6 +1,5 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -12,6 +11,7 @@ import io.quorate.api.Report;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.state.SnapshotPolicy;
+import io.quorate.system.sim.Hang;
 import io.quorate.system.sim.failing.Shop.Lines;
 import io.quorate.system.sim.failing.Shop.Put;
 import io.quorate.system.sim.failing.Shop.Release;
@@ -83,7 +83,7 @@ class ReportRulesTest {
     }
 
     private void slowReports(String node, long millis) {
-        node(sim, node).hangReports(millis * 1_000);
+        Hang.reports(sim.node(node), millis * 1_000);
     }
 
     @Test

@@ -1,20 +1,16 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.await;
-import static io.quorate.testkit.sim.SimInternals.node;
-import static io.quorate.testkit.sim.SimInternals.world;
-
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.admin.AdminClient;
+import io.quorate.testkit.internal.life.SimOperator;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
-import io.quorate.testkit.sim.SimInternals.Node;
-import io.quorate.testkit.sim.SimInternals.World;
+import io.quorate.testkit.sim.SimNode;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -31,11 +27,11 @@ final class ShopCluster {
     }
 
     /** Lets {@code atSetUp} change each node before its first start. */
-    ShopCluster(SimSetup setup, StateMachine<Shop> machine, Consumer<Node> atSetUp) {
-        World world = World.of(setup, machine);
-        world.atSetUp(atSetUp);
-        sim = world.start();
-        world(sim).expectDegraded();
+    ShopCluster(SimSetup setup, StateMachine<Shop> machine, Consumer<SimNode> atSetUp) {
+        SimWorld world = SimWorld.of(setup, machine);
+        world.atSetUp = atSetUp;
+        sim = new SimCluster(world);
+        sim.world.expectsDegraded = true;
     }
 
     @SuppressWarnings("unchecked")
@@ -55,11 +51,11 @@ final class ShopCluster {
     }
 
     AdminClient admin(String node) {
-        return SimInternals.admin(sim, node);
+        return SimOperator.at(sim, node);
     }
 
     void until(String what, BooleanSupplier done) {
-        await(sim, () -> what, done, PATIENCE_MILLIS);
+        sim.await(() -> what, done, PATIENCE_MILLIS);
     }
 
     void untilAllServe() {
@@ -91,7 +87,7 @@ final class ShopCluster {
 
     /** Closes a node in the normal way, and starts it with a release. */
     void upgrade(String node, StateMachine<Shop> release) {
-        node(sim, node).close();
+        sim.node(node).close();
         until("the end of " + node, () -> !sim.isUp(node));
         sim.restart(node, release);
     }

@@ -1,7 +1,5 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.world;
-
 import io.quorate.api.Client;
 import io.quorate.api.Consistency;
 import io.quorate.api.Outcome;
@@ -10,7 +8,6 @@ import io.quorate.api.SessionToken;
 import io.quorate.spi.support.Randomness;
 import io.quorate.system.sim.failing.Shop.Put;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +37,7 @@ final class ShopLoad {
         this.sim = cluster.sim;
         this.history = history;
         this.remote = remote;
-        random = Randomness.of(world(sim).setup().seed(), "shop load");
+        random = Randomness.of(sim.world.setup.seed(), "shop load");
         prefixes = random.any(MIXES);
         subscribe("the remote client", remote, 0, () -> true);
     }
@@ -52,7 +49,7 @@ final class ShopLoad {
     }
 
     private void subscribe(String name, Client<Shop> client, long after, BooleanSupplier runs) {
-        if (SimInternals.hasSubscribers(world(sim).setup()) && runs.getAsBoolean()) {
+        if (sim.world.setup.hasSubscribers() && runs.getAsBoolean()) {
             var unused = client.subscribe(
                     after,
                     history.subscriber(
@@ -80,7 +77,7 @@ final class ShopLoad {
             }
         }
         read(random.any(sim.names()), random.any(List.of(Consistency.values())));
-        if (ShopReleases.hasReports(world(sim).setup().seed())) {
+        if (ShopReleases.hasReports(sim.world.setup.seed())) {
             boolean isLocal = sim.isUp(node) && random.chance(0.7);
             Client<Shop> client = isLocal ? cluster.replica(node) : remote;
             history.read((isLocal ? node : "the remote client") + " (a report)", true, client.query(new Shop.Lines()));

@@ -1,17 +1,16 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.node;
-import static io.quorate.testkit.sim.SimInternals.world;
-
 import io.quorate.api.Change;
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.spi.support.Randomness;
+import io.quorate.system.sim.Hang;
+import io.quorate.testkit.internal.life.Ailment;
+import io.quorate.testkit.internal.life.SimMachines;
 import io.quorate.testkit.sim.Ledger;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals.Machines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +28,7 @@ final class ShopTrouble {
     private final Randomness random;
     private final ShopCluster cluster;
     private final SimCluster sim;
-    private final Machines machines;
+    private final SimMachines machines;
     private final ShopReleases releases;
     private final Consumer<String> started;
 
@@ -56,14 +55,14 @@ final class ShopTrouble {
     ShopTrouble(ShopCluster cluster, ShopReleases releases, Consumer<String> started) {
         this.cluster = cluster;
         this.sim = cluster.sim;
-        this.machines = new Machines(sim);
+        this.machines = new SimMachines(sim);
         this.releases = releases;
         this.started = started;
-        random = Randomness.of(world(sim).setup().seed(), "shop trouble");
+        random = Randomness.of(sim.world.setup.seed(), "shop trouble");
         for (int left = random.any(List.of(1, 2, 3, 4, 10)); left > 0; left--) {
             kinds.add(random.any(allKinds()));
         }
-        world(sim).atSetUp(node -> node.install(releases.of(node.id().text())));
+        sim.world.atSetUp = node -> node.install(releases.of(node.id.text()));
     }
 
     /** Begins many runs with an upgrade, so that the releases disagree for long. {@code burst} sends commands through a node. */
@@ -187,7 +186,7 @@ final class ShopTrouble {
     }
 
     private void hang(String node, long micros) {
-        node(sim, node).hangApplier(micros);
+        Hang.applier(sim.node(node), micros);
     }
 
     private void kill(String node) {
@@ -198,7 +197,7 @@ final class ShopTrouble {
 
     private void close(String node, long downMillis) {
         Optional<Replica<Ledger>> closing = sim.replica(node);
-        node(sim, node).close();
+        sim.node(node).close();
         restarting++;
         startAfter(node, closing, downMillis);
     }
@@ -275,7 +274,7 @@ final class ShopTrouble {
     private void change(String old) {
         if (changes++ >= MOST_CHANGES) {
             return;
-        } else if (world(sim).setup().nodes() > 3 && random.chance(0.6)) {
+        } else if (sim.world.setup.nodes() > 3 && random.chance(0.6)) {
             reconfigure(old, List.of());
             return;
         }
@@ -341,7 +340,7 @@ final class ShopTrouble {
             victim = Optional.of(node);
             if (random.chance(0.3)) {
                 note(node + " hangs for good");
-                machines.impair(node(sim, node), "HUNG_STATE_MACHINE");
+                machines.impair(sim.node(node), Ailment.HUNG_STATE_MACHINE);
             } else if (random.chance(0.5)) {
                 note(node + " stays cut off");
                 sim.isolate(node);
@@ -356,7 +355,7 @@ final class ShopTrouble {
     void end() {
         sim.heal();
         victim.ifPresent(node -> {
-            machines.cure(node(sim, node));
+            machines.cure(sim.node(node));
             keptDown.remove(node);
             start(node);
         });

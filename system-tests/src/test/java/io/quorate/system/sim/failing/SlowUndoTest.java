@@ -1,6 +1,5 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -8,6 +7,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.StateMachine;
+import io.quorate.system.sim.Hang;
 import io.quorate.system.sim.failing.Shop.Put;
 import io.quorate.system.sim.failing.Shop.Release;
 import io.quorate.testkit.sim.Fault;
@@ -102,7 +102,7 @@ class SlowUndoTest {
         List<String> tried = new ArrayList<>();
         roll(Shop.second(Shop.plain(Release.FIXED, false, tried::add)), cluster.sim.names());
         cluster.until("the migration", () -> !tried.isEmpty());
-        cluster.sim.names().forEach(name -> node(cluster.sim, name).hangApplier(2_000_000));
+        cluster.sim.names().forEach(name -> Hang.applier(cluster.sim.node(name), 2_000_000));
 
         assertThat(aPauseChangesTheLeaderAfter(millisLater)).isEqualTo(isEarly);
     }
@@ -110,7 +110,7 @@ class SlowUndoTest {
     @Test
     void theHealthNamesALongUndoButNotOnceItHasEnded() {
         List<String> slowLoaders = new ArrayList<>();
-        Consumer<String> hang = name -> node(cluster.sim, name).hangApplier(5_000_000);
+        Consumer<String> hang = name -> Hang.applier(cluster.sim.node(name), 5_000_000);
         start(StateMachine.of(() -> {
                     slowLoaders.forEach(hang);
                     return new Shop(Release.FIXED);

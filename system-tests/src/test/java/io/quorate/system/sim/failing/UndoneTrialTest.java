@@ -1,6 +1,5 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -11,10 +10,10 @@ import io.quorate.internal.admin.AdminRequest;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.spi.support.Ticks;
+import io.quorate.system.sim.Hang;
 import io.quorate.system.sim.failing.Shop.Put;
 import io.quorate.system.sim.failing.Shop.Release;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -95,11 +94,11 @@ class UndoneTrialTest {
     }
 
     private void hangLeader(long micros) {
-        node(sim, leader).hangApplier(micros);
+        Hang.applier(sim.node(leader), micros);
     }
 
     private void hangDiskOfLeader(long micros) {
-        node(sim, leader).hangWriter(micros);
+        Hang.writer(sim.node(leader), micros);
     }
 
     private List<String> commonView() {
@@ -149,7 +148,7 @@ class UndoneTrialTest {
 
     @Test
     void anEntryThatIsReplacedWhileTheLeaderReadsItIsNotApplied() {
-        start(SimInternals.withLimits(setup(), SMALL_CACHE));
+        start(setup().with(SMALL_CACHE));
         String tooLongForTheCache = "x".repeat(1_000);
         inTrial = name -> hangLeader(100_000); // The next trial begins when its entry is on the disk only.
         put(1);

@@ -1,6 +1,5 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -108,8 +107,8 @@ class UnseenFailuresTest {
         startFailingAlone();
         propose("bug of a client");
         assertThat(cluster.health("n1")).isEqualTo(Health.SERVING);
-        cluster.sim.names().forEach(node -> world(cluster.sim).clocks().set(NodeId.of(node), 0));
-        world(cluster.sim).clocks().set(NodeId.of("n1"), 2 * HOUR_MILLIS);
+        cluster.sim.names().forEach(node -> cluster.sim.world.clocks.set(NodeId.of(node), 0));
+        cluster.sim.world.clocks.set(NodeId.of("n1"), 2 * HOUR_MILLIS);
         cluster.sim.runFor(5_000);
         propose("sets+bug");
         propose("bug of a later client");
@@ -120,7 +119,7 @@ class UnseenFailuresTest {
         }
 
         propose("sets+bug again");
-        world(cluster.sim).clocks().set(NodeId.of("n1"), HOUR_MILLIS - 20_000);
+        cluster.sim.world.clocks.set(NodeId.of("n1"), HOUR_MILLIS - 20_000);
         restart("n1");
         assertThat(cluster.health("n1").detail()).contains("bug again");
         cluster.sim.runFor(20_000);

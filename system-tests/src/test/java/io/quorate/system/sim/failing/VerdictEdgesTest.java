@@ -1,6 +1,5 @@
 package io.quorate.system.sim.failing;
 
-import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -8,6 +7,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.Outcome;
 import io.quorate.api.ReplicaStatus.Health.State;
+import io.quorate.system.sim.Hang;
 import io.quorate.system.sim.failing.Shop.Put;
 import io.quorate.system.sim.failing.Shop.Release;
 import io.quorate.testkit.sim.SimCluster;
@@ -81,7 +81,7 @@ class VerdictEdgesTest {
 
     @Test
     void aLeaderWithASlowTrialKeepsSendingWhileCommandsArrive() {
-        sim.names().forEach(node -> node(sim, node).hangApplier(2_000_000));
+        sim.names().forEach(node -> Hang.applier(sim.node(node), 2_000_000));
         int leaderships = sim.leaderships();
         for (int i = 0; i < 190; i++) {
             sim.at(sim.nowMillis() + 1 + 10L * i, () -> pay(leader));
@@ -125,7 +125,7 @@ class VerdictEdgesTest {
 
     @Test
     void aCallerDoesNotOweTheTimeOfAPause() {
-        node(sim, leader).hangWriter(1_800_000);
+        Hang.writer(sim.node(leader), 1_800_000);
         cluster.done(propose(third, "bug"));
         sim.runFor(1_900);
         cluster.done(propose(third, "bug"));
@@ -153,7 +153,7 @@ class VerdictEdgesTest {
 
     @Test
     void aSlowDiskOfTheLeaderDelaysNoCommand() {
-        node(sim, leader).hangWriter(1_500_000);
+        Hang.writer(sim.node(leader), 1_500_000);
         long began = sim.nowMillis();
         IntStream.range(0, 3).forEach(i -> cluster.result(pay(follower)));
         assertThat(sim.nowMillis() - began).isLessThan(500);
@@ -161,7 +161,7 @@ class VerdictEdgesTest {
 
     @Test
     void aRemovedNodeGetsTheResultsOfItsEarlierCommands() {
-        node(sim, leader).hangApplier(200_000);
+        Hang.applier(sim.node(leader), 200_000);
         CompletableFuture<Outcome<Long>> earlier = pay(third);
         sim.runFor(30);
         var unused = cluster.replica(leader)

@@ -1,6 +1,6 @@
 package io.quorate.system.sim.failing;
 
-import io.quorate.testkit.model.Fingerprint;
+import io.quorate.testsupport.model.Fingerprint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

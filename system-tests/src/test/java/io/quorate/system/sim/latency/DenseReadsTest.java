@@ -1,7 +1,5 @@
 package io.quorate.system.sim.latency;
 
-import static io.quorate.testkit.sim.SimInternals.await;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -28,8 +26,8 @@ class DenseReadsTest {
 
     private static SimCluster start(ProtocolFactory protocol) {
         SimCluster cluster = new SimCluster(SimSetup.of(protocol, 1));
-        cluster.names().forEach(node -> world(cluster).roundTrip(NodeId.of(node), 40));
-        await(cluster, () -> "a leader", () -> cluster.leader().isPresent(), 30_000);
+        cluster.names().forEach(node -> cluster.world.network.roundTrip(NodeId.of(node), 40));
+        cluster.await(() -> "a leader", () -> cluster.leader().isPresent(), 30_000);
         cluster.runFor(2_000);
         return cluster;
     }
@@ -40,7 +38,7 @@ class DenseReadsTest {
             reads.add(cluster.read(node));
             cluster.runFor(pauseMillis);
         }
-        await(cluster, () -> "all reads", () -> reads.stream().allMatch(Operation::isDecided), 1_000);
+        cluster.await(() -> "all reads", () -> reads.stream().allMatch(Operation::isDecided), 1_000);
         return reads.stream()
                 .mapToLong(read -> read.end() - read.begin())
                 .average()

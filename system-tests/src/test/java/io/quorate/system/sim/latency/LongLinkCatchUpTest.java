@@ -1,7 +1,5 @@
 package io.quorate.system.sim.latency;
 
-import static io.quorate.testkit.sim.SimInternals.await;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -48,16 +46,16 @@ class LongLinkCatchUpTest {
         cluster = new SimCluster(
                 SimSetup.of(Quorate.with().protocol(protocol), SimSetup.SEED_WITHOUT_SUBSCRIBERS),
                 Optional.of(MACHINE));
-        await(cluster, () -> "a leader", () -> cluster.leader().isPresent(), 20_000);
+        cluster.await(() -> "a leader", () -> cluster.leader().isPresent(), 20_000);
         leader = cluster.replica(cluster.leader().orElseThrow()).orElseThrow();
         for (long i = 1; i <= bytes / entryBytes; i++) {
             var outcome = leader.part(MACHINE).propose(new Add(new byte[entryBytes]));
             if (i % (200_000 / entryBytes) == 0) {
-                await(cluster, () -> "a decision", outcome::isDone, 9_000);
+                cluster.await(() -> "a decision", outcome::isDone, 9_000);
             }
         }
         cluster.join("n4");
-        world(cluster).roundTrip(NodeId.of("n4"), ROUND_TRIP_MILLIS);
+        cluster.world.network.roundTrip(NodeId.of("n4"), ROUND_TRIP_MILLIS);
         cluster.runFor(2_000);
     }
 
@@ -76,8 +74,7 @@ class LongLinkCatchUpTest {
         long began = cluster.nowMillis();
         var unused = leader.addLearner(NodeId.of("n4"), false);
         write();
-        await(
-                cluster,
+        cluster.await(
                 () -> "the download",
                 () -> cluster.replicaStatus("n4").orElseThrow().applied() >= goal,
                 60_000);

@@ -1,7 +1,5 @@
 package io.quorate.system.sim.latency;
 
-import static io.quorate.testkit.sim.SimInternals.await;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -52,9 +50,8 @@ class LongLinkThroughputTest {
         cluster = new SimCluster(
                 SimSetup.of(Quorate.with().protocol(protocol), SimSetup.SEED_WITHOUT_SUBSCRIBERS),
                 Optional.of(MACHINE));
-        cluster.names().forEach(node -> world(cluster).roundTrip(NodeId.of(node), roundTripMillis));
-        await(
-                cluster,
+        cluster.names().forEach(node -> cluster.world.network.roundTrip(NodeId.of(node), roundTripMillis));
+        cluster.await(
                 () -> "all nodes serve",
                 () -> cluster.names().stream()
                         .allMatch(node -> cluster.replicaStatus(node)
@@ -66,12 +63,12 @@ class LongLinkThroughputTest {
 
     /** Keeps one command open. The client needs some time for each, so the leader gets many small batches. */
     private void propose(long micros) {
-        busyUntil = Math.max(busyUntil, world(cluster).scheduler().now()) + micros;
-        world(cluster).scheduler().at(busyUntil, () -> {
-            long begin = world(cluster).scheduler().now();
+        busyUntil = Math.max(busyUntil, cluster.world.scheduler.now()) + micros;
+        cluster.world.scheduler.at(busyUntil, () -> {
+            long begin = cluster.world.scheduler.now();
             var unused = leader.propose(new Add(new byte[128])).thenAccept(outcome -> {
                 failed += outcome instanceof Outcome.Decided ? 0 : 1;
-                latencies.accept(world(cluster).scheduler().now() - begin);
+                latencies.accept(cluster.world.scheduler.now() - begin);
                 propose(micros);
             });
         });
@@ -104,7 +101,7 @@ class LongLinkThroughputTest {
 
         String node = cluster.leader().orElseThrow();
         for (String other : cluster.others(node)) {
-            world(cluster).reset(NodeId.of(node), NodeId.of(other));
+            cluster.world.network.reset(NodeId.of(node), NodeId.of(other));
             cluster.runFor(7L * roundTripMillis);
         }
 
@@ -124,7 +121,7 @@ class LongLinkThroughputTest {
         CompletableFuture<Change.Result> result =
                 leader.transferLeadership(NodeId.of(next)).result().toCompletableFuture();
 
-        await(cluster, () -> "the transfer", result::isDone, 2_000);
+        cluster.await(() -> "the transfer", result::isDone, 2_000);
         assertThat(result.join()).isInstanceOf(Change.Result.Done.class);
     }
 }

@@ -1,7 +1,5 @@
 package io.quorate.system.sim.latency;
 
-import static io.quorate.testkit.sim.SimInternals.ledgerCommand;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -17,10 +15,9 @@ import io.quorate.testkit.sim.Ledger;
 import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
-import io.quorate.testkit.sim.SimInternals.World;
 import io.quorate.testkit.sim.SimRelease;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,12 +65,12 @@ class LongLinksTest {
         SimSetup setup = SimSetup.of(Quorate.with().protocol(layout.protocol), layout.seed)
                 .withNodes(layout.nodes)
                 .withLater(1, Quorate.with().protocol(layout.otherProtocol()));
-        World world = World.ofRemoteLedger(setup);
+        SimWorld world = SimWorld.ofRemoteLedger(setup);
         for (int i = 1; i <= layout.far; i++) {
-            world.roundTrip(NodeId.of("n" + i), layout.roundTripMillis);
+            world.network.roundTrip(NodeId.of("n" + i), layout.roundTripMillis);
         }
-        world.roundTrip(NodeId.of(layout.spare()), layout.roundTripMillis);
-        cluster = world.start();
+        world.network.roundTrip(NodeId.of(layout.spare()), layout.roundTripMillis);
+        cluster = new SimCluster(world);
         members = cluster.others(layout.spare());
         until(this::allServe);
     }
@@ -208,7 +205,8 @@ class LongLinksTest {
     @MethodSource("layouts")
     void aFarClientStaysWithItsNode(Layout layout) {
         start(layout);
-        StateMachine<Ledger> ledger = world(cluster).ledgerOfClient(SimRelease.SECOND_VERSION);
+        StateMachine<Ledger> ledger =
+                new Ledger(NodeId.of("client"), SimRelease.SECOND_VERSION, cluster.world).machine();
         SimClient<Ledger> process = new SimClient<>(cluster, ledger, members);
         process.moveAway(layout.roundTripMillis / 2);
         until(() -> process.node().isPresent());
@@ -217,8 +215,8 @@ class LongLinksTest {
 
         for (int passed = 0; passed < 30_000; passed += 50) {
             if (passed < 3_000 || passed % 10_000 == 0) {
-                outcomes.add(process.client().propose(ledgerCommand("c" + commands++)));
-                outcomes.add(process.client().query(SimInternals.ledgerQuery()));
+                outcomes.add(process.client().propose(Ledger.command("c" + commands++)));
+                outcomes.add(process.client().query(new Ledger.Look()));
             }
             cluster.runFor(50);
             assertThat(process.node()).isEqualTo(node);
@@ -250,7 +248,7 @@ class LongLinksTest {
         cluster.crash(leader());
 
         until(() -> members.stream().allMatch(node -> health(node).contains(setting)));
-        members.forEach(node -> world(cluster).roundTrip(NodeId.of(node), 0));
+        members.forEach(node -> cluster.world.network.roundTrip(NodeId.of(node), 0));
         until(this::allServe);
         assertThat(health(members.get(0))).isEmpty();
     }

@@ -1,7 +1,5 @@
 package io.quorate.system.sim.latency;
 
-import static io.quorate.testkit.sim.SimInternals.await;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -103,12 +101,12 @@ class OneLeaderChangeTest {
                 ? SimSetup.of(new OmniPaxosFactory(OmniPaxosSettings.DEFAULTS, new Prioritized()), seed)
                 : SimSetup.of(Quorate.with().protocol(protocol), seed);
         SimCluster cluster = new SimCluster(setup.withNodes(voters));
-        cluster.names().forEach(node -> world(cluster).roundTrip(NodeId.of(node), setting.roundTripMillis));
-        await(cluster, () -> "a leader", cluster::converged, 30_000);
+        cluster.names().forEach(node -> cluster.world.network.roundTrip(NodeId.of(node), setting.roundTripMillis));
+        cluster.await(() -> "a leader", cluster::converged, 30_000);
         if (setting == Setting.LATER_EPOCH) {
             cluster.runFor(1_000);
             assertThat(cluster.epochs().handOver(UnaryOperator.identity())).isEqualTo(Admission.ACCEPTED);
-            await(cluster, () -> "the next epoch", () -> cluster.epochs().converged(cluster.names(), 1), 30_000);
+            cluster.await(() -> "the next epoch", () -> cluster.epochs().converged(cluster.names(), 1), 30_000);
         }
         cluster.runFor(3_000 + Randomness.of(seed, "phase").below(ROUND_MILLIS));
         return cluster;
@@ -121,9 +119,8 @@ class OneLeaderChangeTest {
         List<Long> before = others.stream().map(node -> counted(cluster, node)).toList();
         cluster.begin(new Fault(0, fault, 60_000, List.of(leader), 0));
         Operation command = cluster.propose(others.get(0), "during the failover");
-        await(cluster, () -> "an outcome", () -> command.outcome().isPresent(), 10_000);
-        await(
-                cluster,
+        cluster.await(() -> "an outcome", () -> command.outcome().isPresent(), 10_000);
+        cluster.await(
                 () -> "a new leader",
                 () -> cluster.leader().filter(others::contains).isPresent(),
                 30_000);

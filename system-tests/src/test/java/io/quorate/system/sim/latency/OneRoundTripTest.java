@@ -1,7 +1,5 @@
 package io.quorate.system.sim.latency;
 
-import static io.quorate.testkit.sim.SimInternals.node;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -147,7 +145,7 @@ class OneRoundTripTest {
         cluster.sim.runFor(1_000);
         cluster.sim.replica(cluster.leader()).orElseThrow().addLearner(NodeId.of("n4"), false);
         cluster.sim.runFor(3_000);
-        world(cluster.sim).roundTrip(NodeId.of("n4"), 80);
+        cluster.sim.world.network.roundTrip(NodeId.of("n4"), 80);
         Client<Shop> learner = cluster.client("n4", false);
         Supplier<CompletableFuture<Outcome<Integer>>> twoAtOnce = () -> {
             learner.propose(new Touch());
@@ -195,7 +193,7 @@ class OneRoundTripTest {
         Map<String, Long> trips = new TreeMap<>();
         for (String node : cluster.sim.others(cluster.leader()).subList(0, sites.voters / 2)) {
             trips.put(node, random.between(60, 140));
-            world(cluster.sim).roundTrip(NodeId.of(node), trips.get(node));
+            cluster.sim.world.network.roundTrip(NodeId.of(node), trips.get(node));
         }
         cluster.sim.runFor(1_000);
         Client<Shop> leader = cluster.client(cluster.leader(), false);
@@ -238,7 +236,7 @@ class OneRoundTripTest {
         start(protocol, 3, Shape.PLAIN);
         cluster.sim
                 .others(cluster.leader())
-                .forEach(node -> node(cluster.sim, node).slowDisk(SLOW_DISK));
+                .forEach(node -> cluster.sim.node(node).disk.slowness(SLOW_DISK));
         cluster.sim.names().forEach(node -> keepWriting(cluster.client(node, false)));
         cluster.sim.runFor(500);
         Client<Shop> leader = cluster.client(cluster.leader(), false);

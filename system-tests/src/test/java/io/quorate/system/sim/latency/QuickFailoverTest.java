@@ -1,8 +1,5 @@
 package io.quorate.system.sim.latency;
 
-import static io.quorate.testkit.sim.SimInternals.await;
-import static io.quorate.testkit.sim.SimInternals.node;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -72,7 +69,7 @@ class QuickFailoverTest {
     private static SimCluster serving(SimSetup setup, Consumer<SimCluster> prepare) {
         SimCluster cluster = new SimCluster(setup);
         prepare.accept(cluster);
-        await(cluster, () -> "a leader", () -> cluster.leader().isPresent(), 30_000);
+        cluster.await(() -> "a leader", () -> cluster.leader().isPresent(), 30_000);
         cluster.names().forEach(node -> cluster.propose(node, "first of " + node));
         cluster.runFor(3_000);
         return cluster;
@@ -97,7 +94,7 @@ class QuickFailoverTest {
 
     private static boolean isDecided(SimCluster cluster, String node, String text) {
         Operation command = cluster.propose(node, text);
-        await(cluster, () -> "an outcome", () -> command.outcome().isPresent(), 10_000);
+        cluster.await(() -> "an outcome", () -> command.outcome().isPresent(), 10_000);
         return command.isDecided();
     }
 
@@ -124,8 +121,8 @@ class QuickFailoverTest {
     })
     void aLongLinkOrASlowDiskDelaysNoFailover(String protocol, int roundTripMillis, int slowness) {
         Consumer<SimCluster> slow = cluster -> cluster.names().forEach(node -> {
-            world(cluster).roundTrip(NodeId.of(node), roundTripMillis);
-            node(cluster, node).slowDisk(slowness);
+            cluster.world.network.roundTrip(NodeId.of(node), roundTripMillis);
+            cluster.node(node).disk.slowness(slowness);
         });
 
         int seeds = slowness > 1 ? MANY_SEEDS : SEEDS;
@@ -142,8 +139,8 @@ class QuickFailoverTest {
     @Test
     void aDiskThatIsAsSlowAsTheTimeoutsIsNotHurried() {
         Consumer<SimCluster> slow = cluster -> {
-            world(cluster).stormBegins(); // A stall can begin just after a replica has claimed to serve.
-            cluster.names().forEach(node -> node(cluster, node).slowDisk(200));
+            cluster.world.claims.stormBegins(); // A stall can begin just after a replica has claimed to serve.
+            cluster.names().forEach(node -> cluster.node(node).disk.slowness(200));
         };
 
         assertThat(median(MANY_SEEDS, seed -> pause(setup("raft", seed), Kind.CRASH, slow, 5)))
@@ -186,9 +183,9 @@ class QuickFailoverTest {
                 cluster.others(leader).stream().limit(refused).map(NodeId::of).toList();
 
         for (int round = 0; round < 20; round++) {
-            followers.forEach(follower -> world(cluster).refuse(NodeId.of(leader), follower, true));
+            followers.forEach(follower -> cluster.world.network.refuse(NodeId.of(leader), follower, true));
             cluster.runFor(200);
-            followers.forEach(follower -> world(cluster).refuse(NodeId.of(leader), follower, false));
+            followers.forEach(follower -> cluster.world.network.refuse(NodeId.of(leader), follower, false));
             cluster.runFor(830);
         }
 
@@ -205,10 +202,10 @@ class QuickFailoverTest {
                 cluster.others(leader.text()).stream().map(NodeId::of).toList();
 
         for (int round = 0; round < 20; round++) {
-            followers.forEach(follower -> world(cluster).refuse(leader, follower, true));
-            followers.forEach(follower -> world(cluster).reset(leader, follower));
+            followers.forEach(follower -> cluster.world.network.refuse(leader, follower, true));
+            followers.forEach(follower -> cluster.world.network.reset(leader, follower));
             cluster.runFor(2);
-            followers.forEach(follower -> world(cluster).refuse(leader, follower, false));
+            followers.forEach(follower -> cluster.world.network.refuse(leader, follower, false));
             cluster.runFor(1_030);
         }
 
@@ -220,8 +217,8 @@ class QuickFailoverTest {
     void shortTimeoutsAreNotHurriedBelowTheRoundTrip(int roundTripMillis) {
         ProtocolFactory quick =
                 new OmniPaxosFactory(OmniPaxosSettings.DEFAULTS, new BleFactory(new BleSettings(10, 0)));
-        Consumer<SimCluster> far =
-                cluster -> cluster.names().forEach(node -> world(cluster).roundTrip(NodeId.of(node), roundTripMillis));
+        Consumer<SimCluster> far = cluster ->
+                cluster.names().forEach(node -> cluster.world.network.roundTrip(NodeId.of(node), roundTripMillis));
 
         for (long seed = 1; seed <= SEEDS; seed++) {
             assertThat(pause(SimSetup.of(quick, seed), Kind.CRASH, far)).isLessThan(600);
@@ -298,8 +295,9 @@ class QuickFailoverTest {
         SimCluster cluster = serving(withChosenTimeouts(protocol, 1), any -> {});
         NodeId leader = NodeId.of(cluster.leader().orElseThrow());
         long before = cluster.traffic().frames();
-        world(cluster).holdFrames(leader, 400_000);
-        world(cluster).refuse(leader, NodeId.of(cluster.others(leader.text()).get(0)), refusesOne);
+        cluster.world.network.holdFrames(leader, 400_000);
+        cluster.world.network.refuse(
+                leader, NodeId.of(cluster.others(leader.text()).get(0)), refusesOne);
         cluster.runFor(400);
         return cluster.traffic().frames() - before;
     }

@@ -1,6 +1,5 @@
 package io.quorate.system.sim.latency;
 
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -325,7 +324,7 @@ class SilentLeaderTest {
             cluster.sim.runFor(1_500);
             int before = cluster.sim.leaderships();
 
-            world(cluster.sim).block(NodeId.of(leader), NodeId.of(cluster.follower()));
+            cluster.sim.world.network.block(NodeId.of(leader), NodeId.of(cluster.follower()));
             cluster.sim.runFor(700);
 
             assertThat(cluster.sim.leaderships()).isEqualTo(before);

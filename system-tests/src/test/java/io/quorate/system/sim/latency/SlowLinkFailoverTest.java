@@ -1,6 +1,5 @@
 package io.quorate.system.sim.latency;
 
-import static io.quorate.testkit.sim.SimInternals.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -40,7 +39,7 @@ class SlowLinkFailoverTest {
         cluster = new SimCluster(
                 SimSetup.of(Quorate.with().protocol(protocol), SimSetup.SEED_WITHOUT_SUBSCRIBERS),
                 Optional.of(MACHINE));
-        await(cluster, () -> "a leader", () -> cluster.leader().isPresent() && cluster.converged(), 10_000);
+        cluster.await(() -> "a leader", () -> cluster.leader().isPresent() && cluster.converged(), 10_000);
         cluster.traffic().limit(megabits * 125_000L);
         String leader = cluster.leader().orElseThrow();
         List<String> followers = cluster.others(leader);

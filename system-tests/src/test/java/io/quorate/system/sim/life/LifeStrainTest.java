@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.examples.life.ServiceLife;
 import io.quorate.system.sim.Level;
+import io.quorate.testkit.sim.Ingredient;
 import io.quorate.testkit.sim.LifeSearch;
-import io.quorate.testkit.sim.SimInternals;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -35,7 +35,7 @@ class LifeStrainTest {
     void theClusterServesWithoutHelp(String protocol, String step, String event) {
         LifeSearch search = new ServiceLife(protocol, "all").search();
         List<List<String>> stories = LongStream.rangeClosed(1, 2_000)
-                .filter(seed -> SimInternals.plans(search, seed, step))
+                .filter(seed -> search.plans(seed, Ingredient.valueOf(step)))
                 .mapToObj(seed -> search.repeat(seed, Set.of()))
                 .filter(story -> story.stream().anyMatch(Pattern.compile(event).asPredicate()))
                 .limit(Level.seeds(1, 1, 50))

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.examples.life.ServiceLife;
 import io.quorate.system.sim.Level;
+import io.quorate.testkit.sim.Ingredient;
 import io.quorate.testkit.sim.LifeSearch;
-import io.quorate.testkit.sim.SimInternals;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +28,7 @@ class UnfitChangeTest {
         Set<String> reached = new HashSet<>();
         int left = Level.seeds(1, 1, 50);
         for (long seed = 1; seed <= LAST_SEED && (left > 0 || !reached.containsAll(OUTCOMES)); seed++) {
-            if (SimInternals.plans(search, seed, "UNFIT_CHANGE")) {
+            if (search.plans(seed, Ingredient.UNFIT_CHANGE)) {
                 reached.addAll(search.run(seed, 1).situations().keySet());
                 left--;
             }

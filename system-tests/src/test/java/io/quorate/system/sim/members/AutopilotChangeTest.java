@@ -3,7 +3,6 @@ package io.quorate.system.sim.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.sim.members.TimedCounter.Add;
-import io.quorate.testkit.sim.SimInternals;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +34,7 @@ class AutopilotChangeTest {
     private void joinAndDownload(String node) {
         cluster.compact();
         cluster.join(node, LOAD_MILLIS);
-        cluster.world.roundTrip(SimInternals.node(cluster.sim, node).place(), 200);
+        cluster.world.network.roundTrip(cluster.sim.node(node).place, 200);
         long millis = cluster.await(node + " loads", () -> cluster.host(node).loads > 0, 2_000 * DOWNLOAD_SECONDS);
         assertThat(millis).isGreaterThan(900 * DOWNLOAD_SECONDS);
     }

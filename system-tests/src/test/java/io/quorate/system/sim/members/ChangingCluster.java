@@ -15,10 +15,11 @@ import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.spi.support.Ticks;
 import io.quorate.system.sim.members.TimedCounter.Add;
 import io.quorate.system.sim.members.TimedCounter.Host;
+import io.quorate.testkit.internal.life.SimMachines;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class ChangingCluster implements AutoCloseable {
     private static final TransferSettings SLOW_TRANSFERS = new TransferSettings(
             2_048, 8_192, TRANSFER_BYTES_PER_SECOND, 1L << 30, TransferSettings.DEFAULT.pinTicks());
 
-    final SimInternals.World world;
+    final SimWorld world;
     final SimCluster sim;
     private final Map<String, Host> hosts = new HashMap<>();
     private String lastLeader;
@@ -49,15 +50,15 @@ final class ChangingCluster implements AutoCloseable {
         this(setup, world -> {});
     }
 
-    private ChangingCluster(SimSetup setup, Consumer<SimInternals.World> settings) {
-        world = SimInternals.World.of(setup.withSnapshots(SNAPSHOTS, setup.transfers()), new Host().application);
-        world.slowTasks(true);
-        world.atSetUp(node -> {
-            hosts.put(node.id().text(), new Host());
-            node.install(host(node.id().text()).application);
-        });
+    private ChangingCluster(SimSetup setup, Consumer<SimWorld> settings) {
+        world = SimWorld.of(setup.withSnapshots(SNAPSHOTS, setup.transfers()), new Host().application);
+        world.hasSlowTasks = true;
+        world.atSetUp = node -> {
+            hosts.put(node.id.text(), new Host());
+            node.install(host(node.id.text()).application);
+        };
         settings.accept(world);
-        sim = world.start();
+        sim = new SimCluster(world);
         sim.runFor(4_000);
         write(Add.taking(0));
     }
@@ -75,13 +76,13 @@ final class ChangingCluster implements AutoCloseable {
     static ChangingCluster withAutopilot(SimSetup setup) {
         return new ChangingCluster(
                 setup,
-                world -> world.membership(node -> new MemberSettings(
+                world -> world.membership = node -> new MemberSettings(
                         List.of(),
                         Optional.of(new AutopilotSettings(
                                 3,
                                 Ticks.ofMillis(REPLACE_AFTER_MILLIS),
                                 "",
-                                node.id().text().equals("n4") ? 2 : 1)))));
+                                node.id.text().equals("n4") ? 2 : 1))));
     }
 
     /** Returns the leader, or the last one during an election. */
@@ -181,18 +182,18 @@ final class ChangingCluster implements AutoCloseable {
 
     /** True if the present directory of a node has a vote in the newest decided configuration. */
     boolean votes(String node) {
-        List<Configuration> decided = world.configurations();
+        List<Configuration> decided = world.safety.configurations();
         return !decided.isEmpty()
                 && !decided.get(decided.size() - 1).isJoint()
                 && decided.get(decided.size() - 1).voters().stream()
                         .anyMatch(voter -> voter.incarnation()
-                                .equals(SimInternals.node(sim, node).member().incarnation()));
+                                .equals(SimMachines.member(sim.node(node)).incarnation()));
     }
 
     /** Runs until a condition is true, and returns the milliseconds that this took. */
     long await(String what, BooleanSupplier condition, long maxMillis) {
         long begin = sim.nowMillis();
-        SimInternals.await(sim, () -> what, condition, maxMillis);
+        sim.await(() -> what, condition, maxMillis);
         return sim.nowMillis() - begin;
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.system.sim.members;
 
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -29,10 +28,10 @@ class FirstAddressesTest {
         cluster.crash("n3");
         cluster.runFor(30_000); // The members dial a removed node for a while.
         Set<String> probed = new HashSet<>();
-        world(cluster).names((place, address) -> {
+        cluster.world.network.names = (place, address) -> {
             probed.add(address);
             return true;
-        });
+        };
 
         cluster.runFor(10_000);
         assertThat(probed).isEmpty();

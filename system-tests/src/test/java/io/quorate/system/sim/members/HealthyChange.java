@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
 import io.quorate.system.sim.members.TimedCounter.Add;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.List;
 
@@ -145,13 +144,13 @@ final class HealthyChange {
     private void applyCircumstances() {
         if (plan.is(Circumstance.DISTANT)) {
             for (String node : cluster.sim.names()) {
-                cluster.world.roundTrip(SimInternals.node(cluster.sim, node).place(), 200);
+                cluster.world.network.roundTrip(cluster.sim.node(node).place, 200);
             }
         }
         if (plan.is(Circumstance.BUSY)) {
             cluster.keepWriting(200, 1, Add.taking(180));
         }
-        cluster.sim.runFor(500 + 130 * (cluster.world.setup().seed() % 8));
+        cluster.sim.runFor(500 + 130 * (cluster.world.setup.seed() % 8));
     }
 
     private WatchedChange request(String asked, List<String> newNodes) {

@@ -14,7 +14,6 @@ import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.BuiltInPolicy.Voters;
 import io.quorate.system.sim.Protocols;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,9 +113,9 @@ class MemberLogTest {
         cluster.runFor(3_000);
         for (int transfer = 0; transfer < 20; transfer++) {
             String leader = cluster.leader().orElseThrow();
-            SimInternals.world(cluster).delay(Optional.of(StateReport.class));
+            cluster.world.network.delay(Optional.of(StateReport.class));
             cluster.runFor(500);
-            SimInternals.world(cluster).delay(Optional.empty());
+            cluster.world.network.delay(Optional.empty());
             cluster.replica(leader)
                     .orElseThrow()
                     .transferLeadership(NodeId.of(cluster.others(leader).get(0)));
@@ -142,7 +141,7 @@ class MemberLogTest {
 
             replica.reconfigure(replica.status().configuration().orElseThrow().withVoters(leader, follower));
             cluster.runFor(delayMillis);
-            SimInternals.node(cluster, leader).pause(30_000);
+            cluster.node(leader).pause(30_000);
             cluster.runFor(1_000);
 
             assertThat(logOf(follower))

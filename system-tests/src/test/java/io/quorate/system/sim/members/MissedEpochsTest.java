@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.sim.Level;
 import io.quorate.system.sim.Protocols;
-import io.quorate.testkit.sim.MissedEpochs;
+import io.quorate.system.sim.searches.MissedEpochs;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

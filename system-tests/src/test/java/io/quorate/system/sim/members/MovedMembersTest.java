@@ -1,8 +1,5 @@
 package io.quorate.system.sim.members;
 
-import static io.quorate.testkit.sim.SimInternals.node;
-import static io.quorate.testkit.sim.SimInternals.startCopy;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -10,7 +7,7 @@ import io.quorate.api.NodeId;
 import io.quorate.internal.setup.MemberSettings;
 import io.quorate.system.sim.autopilot.Fleet;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals.Node;
+import io.quorate.testkit.sim.SimNode;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +47,7 @@ class MovedMembersTest {
 
     private void move(List<String> nodes) {
         nodes.forEach(cluster::crash);
-        nodes.forEach(node -> fleet.machines.move(node(cluster, node)));
+        nodes.forEach(node -> fleet.machines.move(cluster.node(node)));
     }
 
     @ParameterizedTest
@@ -93,13 +90,13 @@ class MovedMembersTest {
     void joinIsProbedOnlyWhileAMemberIsMissingAndOnlyAFewAddressesAtATime() {
         start("raft", 3);
         List<String> join = List.of("a:1", "b:1", "c:1", "d:1", "e:1", "f:1", "g:1", "h:1");
-        world(cluster).membership(node -> new MemberSettings(join, Optional.empty()));
+        cluster.world.membership = node -> new MemberSettings(join, Optional.empty());
         cluster.crash("n1");
         cluster.restart("n1");
         within(10_000, () -> fleet.isWhole(3));
         cluster.runFor(1_000);
         List<String> probed = new ArrayList<>();
-        world(cluster).names((place, address) -> !join.contains(address) || probed.add(address));
+        cluster.world.network.names = (place, address) -> !join.contains(address) || probed.add(address);
 
         cluster.runFor(5_000);
         assertThat(probed).isEmpty();
@@ -110,8 +107,8 @@ class MovedMembersTest {
     }
 
     private void cut(NodeId one, NodeId other) {
-        world(cluster).block(one, other);
-        world(cluster).block(other, one);
+        cluster.world.network.block(one, other);
+        cluster.world.network.block(other, one);
     }
 
     @ParameterizedTest
@@ -119,13 +116,13 @@ class MovedMembersTest {
     void copiesAreRefusedWhileTheOriginalsRun(String protocol, int count) {
         start(protocol, 3);
 
-        List<Node> copies = cluster.names().stream()
+        List<SimNode> copies = cluster.names().stream()
                 .limit(count)
-                .map(node -> startCopy(cluster, node, NodeId.of("copy-" + node)))
+                .map(node -> cluster.directories().startCopy(node, NodeId.of("copy-" + node)))
                 .toList();
 
-        within(15_000, () -> copies.stream().allMatch(Node::isRefused));
-        assertThat(copies).noneMatch(Node::hasTakenPart);
+        within(15_000, () -> copies.stream().allMatch(SimNode::isRefused));
+        assertThat(copies).noneMatch(SimNode::hasTakenPart);
         assertThat(fleet.latest().id()).isZero();
         assertThat(fleet.isWhole(3)).isTrue();
     }
@@ -138,7 +135,7 @@ class MovedMembersTest {
         String original = cluster.others(leader).get(0);
         cluster.cut(leader, original);
 
-        Node copy = startCopy(cluster, original, COPY);
+        SimNode copy = cluster.directories().startCopy(original, COPY);
 
         within(15_000, copy::isRefused);
         assertThat(copy.hasTakenPart()).isFalse();
@@ -156,7 +153,7 @@ class MovedMembersTest {
         cluster.isolate(lone);
         others.forEach(node -> cut(COPY, NodeId.of(node)));
 
-        Node copy = startCopy(cluster, others.get(0), COPY);
+        SimNode copy = cluster.directories().startCopy(others.get(0), COPY);
         cluster.runFor(1_000);
         long decided = cluster.replicaStatus(lone).orElseThrow().decided();
         cluster.propose(lone, "second");
@@ -164,10 +161,10 @@ class MovedMembersTest {
 
         assertThat(cluster.replicaStatus(lone).orElseThrow().decided()).isEqualTo(decided);
         assertThat(Fleet.serves(copy)).isFalse();
-        assertThat(others).allMatch(node -> Fleet.serves(node(cluster, node)));
+        assertThat(others).allMatch(node -> Fleet.serves(cluster.node(node)));
         cluster.heal();
         cluster.runFor(10_000);
-        assertThat(others).allMatch(node -> Fleet.serves(node(cluster, node)));
+        assertThat(others).allMatch(node -> Fleet.serves(cluster.node(node)));
         assertThat(fleet.latest().id()).isZero();
     }
 
@@ -182,7 +179,7 @@ class MovedMembersTest {
         cluster.cut(leaderReachesCopy ? leader : follower, original);
         cut(COPY, NodeId.of(leaderReachesCopy ? follower : leader));
 
-        Node copy = startCopy(cluster, original, COPY);
+        SimNode copy = cluster.directories().startCopy(original, COPY);
 
         assertThat(cluster.runUntil(() -> Fleet.serves(copy), 20_000)).isFalse();
         assertThat(fleet.latest().id()).isZero();
@@ -198,7 +195,7 @@ class MovedMembersTest {
         cluster.others(original, witness).forEach(node -> cluster.cut(node, original));
         cut(COPY, NodeId.of(witness));
 
-        Node copy = startCopy(cluster, original, COPY);
+        SimNode copy = cluster.directories().startCopy(original, COPY);
 
         assertThat(cluster.runUntil(() -> Fleet.serves(copy), 20_000)).isFalse();
         assertThat(fleet.latest().id()).isZero();

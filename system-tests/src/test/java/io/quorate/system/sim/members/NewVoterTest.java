@@ -9,7 +9,6 @@ import io.quorate.system.sim.Level;
 import io.quorate.system.sim.members.TimedCounter.Add;
 import io.quorate.testkit.internal.variant.ConfiguredProtocol;
 import io.quorate.testkit.internal.variant.Variant;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +54,7 @@ class NewVoterTest {
         cluster = new ChangingCluster(mechanism.setup(1));
         cluster.compact();
         cluster.join("n4", Math.round(10_000 * speed));
-        SimInternals.node(cluster.sim, "n4").slowProcessor(1 / speed);
+        cluster.sim.node("n4").life().orElseThrow().lanes.applier().stretchWork(1 / speed);
         cluster.keepWriting(200, 1, Add.taking(200));
         long begin = cluster.sim.nowMillis();
         replaceAFollower().endsAs(Result.Done.class, 900_000);
@@ -78,7 +77,7 @@ class NewVoterTest {
     private void assertADistantLearnerGetsItsVote(Mechanism mechanism, int batchMillis) {
         cluster = new ChangingCluster(mechanism.setup());
         cluster.join("n4");
-        cluster.world.roundTrip(N4, 200);
+        cluster.world.network.roundTrip(N4, 200);
         cluster.watch(cluster.replica(cluster.leader()).addLearner(N4, true)).endsWithoutTrouble(5_000);
         cluster.keepWriting(batchMillis, 12 * batchMillis, Add.taking(0));
         cluster.sim.runFor(1_000);
@@ -116,7 +115,7 @@ class NewVoterTest {
                 mechanism.usesStopSign() ? "stop-sign" : "joint"));
         cluster = new ChangingCluster(SimSetup.of(ConfiguredProtocol.of(mechanism.protocol, policy), 6));
         cluster.join("n4");
-        cluster.world.roundTrip(N4, 160);
+        cluster.world.network.roundTrip(N4, 160);
         cluster.keepWriting(40, 2, Add.taking(0));
 
         Result.Refused refused = replaceAFollower().endsAs(Result.Refused.class, 45_000);

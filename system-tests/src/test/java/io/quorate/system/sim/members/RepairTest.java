@@ -29,7 +29,7 @@ class RepairTest {
 
     private void start(ChangingCluster started) {
         cluster = started;
-        cluster.world.expectDegraded();
+        cluster.world.expectsDegraded = true;
         cluster.compact();
         leader = cluster.leader();
         kept = cluster.follower(0);

@@ -12,10 +12,11 @@ import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.change.DryRun;
 import io.quorate.internal.state.SnapshotPolicy;
+import io.quorate.system.sim.Hang;
 import io.quorate.system.sim.Protocols;
+import io.quorate.testkit.internal.life.SimOperator;
 import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ class ServingMembersTest {
 
     private void start(SimSetup setup) {
         cluster = new SimCluster(setup);
-        SimInternals.world(cluster).expectDegraded();
+        cluster.world.expectsDegraded = true;
         cluster.runFor(4_000);
         leader = cluster.leader().orElseThrow();
         followers = configuration().voterIds().stream()
@@ -105,11 +106,11 @@ class ServingMembersTest {
     }
 
     private DryRun dryRun(Configuration next) throws IOException {
-        return SimInternals.admin(cluster, leader).dryRun(new ChangeRequest.Reconfigure(next));
+        return SimOperator.at(cluster, leader).dryRun(new ChangeRequest.Reconfigure(next));
     }
 
     private void degrade(String node) {
-        SimInternals.node(cluster, node).breakLedger();
+        cluster.node(node).life().orElseThrow().ledger.breakDown();
     }
 
     private void restart(String node) {
@@ -265,7 +266,7 @@ class ServingMembersTest {
     @EnumSource
     void aNewNodeThatRunsButCannotBeReachedIsNamed(Protocols protocol) {
         start(setup(protocol).withLater(0));
-        SimInternals.world(cluster).closePort(NodeId.of("n4"));
+        cluster.world.network.closePort(NodeId.of("n4"));
         cluster.join("n4");
         cluster.runFor(2_000);
 
@@ -313,7 +314,7 @@ class ServingMembersTest {
             write();
         }
         cluster.restart(late);
-        SimInternals.node(cluster, late).hangSnapshots(8_000_000);
+        Hang.snapshots(cluster.node(late), 8_000_000);
         long begin = cluster.nowMillis();
 
         assertIsDone(configuration().withQuorums(new Quorums(1, 3)));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Change.Result;
 import io.quorate.api.Configuration;
-import io.quorate.testkit.sim.SimInternals;
+import io.quorate.system.sim.Hang;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -43,17 +43,17 @@ class SingleProposalTest {
             cluster.sim.runFor(2_000);
             String leader = cluster.leader();
             for (String follower : cluster.sim.others(leader)) {
-                SimInternals.node(cluster.sim, follower).hangWriter(1_000 * UNDECIDED_MILLIS);
+                Hang.writer(cluster.sim.node(follower), 1_000 * UNDECIDED_MILLIS);
             }
 
             WatchedChange change = cluster.change(leader, next);
 
             cluster.sim.runFor(UNDECIDED_MILLIS - 200);
-            assertThat(cluster.world.configurations()).isEmpty();
+            assertThat(cluster.world.safety.configurations()).isEmpty();
             assertThat(change.progress()).anyMatch(line -> line.startsWith("waits for a majority"));
             change.endsAs(Result.Done.class, 5_000);
             cluster.sim.runFor(5_000);
-            return cluster.world.configurations();
+            return cluster.world.safety.configurations();
         }
     }
 }

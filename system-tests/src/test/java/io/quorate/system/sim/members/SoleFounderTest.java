@@ -1,6 +1,5 @@
 package io.quorate.system.sim.members;
 
-import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -8,11 +7,11 @@ import io.quorate.api.Change;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
+import io.quorate.testkit.internal.life.SimDisasters;
+import io.quorate.testkit.internal.life.SimMachines;
 import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimDisasters;
-import io.quorate.testkit.sim.SimInternals.Machines;
-import io.quorate.testkit.sim.SimInternals.Node;
+import io.quorate.testkit.sim.SimNode;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,18 +22,18 @@ class SoleFounderTest {
     private static final NodeId N1 = NodeId.of("n1");
 
     private SimCluster cluster;
-    private Machines machines;
+    private SimMachines machines;
 
     private void form(String protocol) {
         cluster =
                 new SimCluster(SimSetup.of(Quorate.with().protocol(protocol), 1).withNodes(1));
-        machines = new Machines(cluster);
+        machines = new SimMachines(cluster);
         cluster.runFor(1_000);
     }
 
     private void grow(String protocol, String... voters) {
         form(protocol);
-        List<Node> founder = machines.all();
+        List<SimNode> founder = machines.all();
         List.of("n2", "n3").forEach(name -> machines.start(NodeId.of(name), NodeId.of(name), founder));
         cluster.runFor(1_000);
         Replica<?> n1 = cluster.replica("n1").orElseThrow();
@@ -43,19 +42,19 @@ class SoleFounderTest {
         assertThat(change.result()).isCompletedWithValueMatching(Change.Result.Done.class::isInstance);
     }
 
-    private Node startEmpty() {
-        return machines.start(N1, N1, List.<Node>of());
+    private SimNode startEmpty() {
+        return machines.start(N1, N1, List.<SimNode>of());
     }
 
     private void assertFormsNoCluster() {
-        machines.lose(node(cluster, "n1"));
+        machines.lose(cluster.node("n1"));
         cluster.runFor(30_000);
-        Node empty = startEmpty();
+        SimNode empty = startEmpty();
         Operation write = cluster.propose("n1", "lost");
 
         cluster.runFor(15_000);
 
-        assertThat(empty.isBlank()).isTrue();
+        assertThat(SimMachines.isBlank(empty)).isTrue();
         assertThat(write.isDecided()).isFalse();
     }
 

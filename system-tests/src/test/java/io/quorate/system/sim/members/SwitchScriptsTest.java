@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.sim.Level;
 import io.quorate.system.sim.Protocols;
-import io.quorate.testkit.sim.MembershipScript;
-import io.quorate.testkit.sim.MembershipScripts;
+import io.quorate.system.sim.searches.MembershipScript;
+import io.quorate.system.sim.searches.MembershipScripts;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

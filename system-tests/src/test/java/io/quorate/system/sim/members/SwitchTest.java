@@ -8,7 +8,7 @@ import io.quorate.api.Configuration;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.system.sim.Protocols;
-import io.quorate.testkit.sim.HandOvers;
+import io.quorate.system.sim.searches.HandOvers;
 import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.omnipaxos.MakingOmniPaxos;
 import io.quorate.system.Repository;
+import io.quorate.system.sim.searches.MembershipScripts;
 import io.quorate.testkit.mutant.Mutant;
-import io.quorate.testkit.sim.MembershipScripts;
 import io.quorate.testkit.sim.SimSetup;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -70,8 +70,13 @@ class HandOverMutantsTest {
     @MethodSource("mutants")
     @Tag("mutant")
     void isCaught(Mutant mutant) {
-        Runnable scripts =
-                mutant.load(SOURCES, "io.quorate.internal", Runnable.class, Scripts.class, "io.quorate.testkit.sim");
+        Runnable scripts = mutant.load(
+                SOURCES,
+                "io.quorate.internal",
+                Runnable.class,
+                Scripts.class,
+                "io.quorate.testkit.sim",
+                "io.quorate.system.sim.searches");
         Throwable failure = catchThrowable(scripts::run);
         assertThat(failure).as("caught within %s seeds", SEEDS).isInstanceOf(AssertionError.class);
         System.out.println(mutant + ": " + failure.getMessage().lines().limit(1).toList());

@@ -1,6 +1,5 @@
 package io.quorate.system.sim.omnipaxos;
 
-import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.omnipaxos.MakingOmniPaxos;
@@ -46,7 +45,7 @@ class LaggingVoterTest {
         cluster.propose(leader, "before");
         cluster.runFor(100);
         long before = cluster.decided();
-        node(cluster, late).pause(SOON_MILLIS * 1_000);
+        cluster.node(late).pause(SOON_MILLIS * 1_000);
         for (String command : List.of("first", "second", "third")) {
             cluster.propose(leader, command);
             cluster.runFor(20);

@@ -66,7 +66,8 @@ class OmniPaxosRivalLeadersTest {
                 "io.quorate.internal",
                 LongConsumer.class,
                 MakingRivalLeaders.class,
-                "io.quorate.testkit.sim");
+                "io.quorate.testkit.sim",
+                "io.quorate.testsupport.election");
     }
 
     private static void isCaught(LongConsumer wrong, int within) {

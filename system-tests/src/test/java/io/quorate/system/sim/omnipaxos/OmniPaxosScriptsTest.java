@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.omnipaxos.MakingOmniPaxos;
 import io.quorate.system.sim.Level;
-import io.quorate.testkit.sim.MembershipScripts;
+import io.quorate.system.sim.searches.MembershipScripts;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

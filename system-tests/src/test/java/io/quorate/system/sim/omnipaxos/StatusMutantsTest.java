@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.omnipaxos.MakingOmniPaxos;
 import io.quorate.system.Repository;
+import io.quorate.system.sim.searches.RandomPartitions;
 import io.quorate.testkit.mutant.Mutant;
-import io.quorate.testkit.sim.RandomPartitions;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -49,8 +49,13 @@ class StatusMutantsTest {
     @MethodSource("mutants")
     @Tag("mutant")
     void isCaught(Mutant mutant) {
-        Runnable partitions =
-                mutant.load(SOURCES, "io.quorate.internal", Runnable.class, Partitions.class, "io.quorate.testkit.sim");
+        Runnable partitions = mutant.load(
+                SOURCES,
+                "io.quorate.internal",
+                Runnable.class,
+                Partitions.class,
+                "io.quorate.testkit.sim",
+                "io.quorate.system.sim.searches");
         Throwable failure = catchThrowable(partitions::run);
         assertThat(failure).as("caught within %s seeds", SEEDS).isInstanceOf(AssertionError.class);
         System.out.println(mutant + ": " + failure.getMessage().lines().limit(1).toList());

@@ -228,7 +228,7 @@ class BusyButNotOverloadedTest {
     @CsvSource({"true", "false"})
     void aLeaseSurvivesTwentyImportersThatBecomeSlowOnlyWithFlowControl(boolean isOn) {
         SimSetup setup = SimSetup.of(Quorate.with().protocol("raft"), 1);
-        try (BusyCluster cluster = new BusyCluster(setup, Shape.PLAIN, world -> world.flowControl(isOn))) {
+        try (BusyCluster cluster = new BusyCluster(setup, Shape.PLAIN, world -> world.hasFlowControl = isOn)) {
             Lease lease = cluster.lease(cluster.client(cluster.follower(), true), Duration.ofSeconds(10));
             List<Client<Shop>> importers = Stream.generate(() -> cluster.client(cluster.leader(), true))
                     .limit(20)

@@ -12,11 +12,11 @@ import io.quorate.coordination.Lease;
 import io.quorate.spi.support.Ticks;
 import io.quorate.system.sim.failing.Shop;
 import io.quorate.testkit.internal.engine.SlowTask;
+import io.quorate.testkit.internal.life.UserProcess;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
-import io.quorate.testkit.sim.SimInternals.World;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -88,7 +88,7 @@ public final class BusyCluster implements AutoCloseable {
         this(setup, shape, world -> {});
     }
 
-    BusyCluster(SimSetup setup, Shape shape, Consumer<World> prepare) {
+    BusyCluster(SimSetup setup, Shape shape, Consumer<SimWorld> prepare) {
         this.shape = shape;
         StateMachine<Shop> plain = RequestMix.register(Shop.plain(Shop.Release.FIXED, shape.isStored))
                 .command(10, Work.class)
@@ -98,12 +98,12 @@ public final class BusyCluster implements AutoCloseable {
                 .query(14, Bills.class)
                 .with(200, Coordination.MACHINE);
         machine = shape.failsAlone ? plain.failingAlone() : plain;
-        World world = World.of(setup, machine);
-        world.slowTasks(true);
+        SimWorld world = SimWorld.of(setup, machine);
+        world.hasSlowTasks = true;
         prepare.accept(world);
-        sim = world.start();
-        sim.names().forEach(node -> world.roundTrip(NodeId.of(node), shape.roundTripMillis));
-        SimInternals.await(sim, () -> "all nodes serve", () -> unready().isEmpty(), 30_000);
+        sim = new SimCluster(world);
+        sim.names().forEach(node -> world.network.roundTrip(NodeId.of(node), shape.roundTripMillis));
+        sim.await(() -> "all nodes serve", () -> unready().isEmpty(), 30_000);
     }
 
     /** Returns the nodes that are not ready, each with its state. */
@@ -133,8 +133,7 @@ public final class BusyCluster implements AutoCloseable {
 
     Client<Shop> remote(String node, int deadlineMillis) {
         SimClient<Shop> process = dial(node, deadlineMillis);
-        SimInternals.await(
-                sim, () -> "the client connects", () -> process.node().isPresent(), 5_000);
+        sim.await(() -> "the client connects", () -> process.node().isPresent(), 5_000);
         return process.client();
     }
 
@@ -144,7 +143,7 @@ public final class BusyCluster implements AutoCloseable {
     }
 
     private SimClient<Shop> dial(String node, int deadlineMillis) {
-        SimClient<Shop> process = SimInternals.client(sim, machine, List.of(node), Ticks.ofMillis(deadlineMillis));
+        SimClient<Shop> process = new SimClient<>(sim, machine, List.of(node), Ticks.ofMillis(deadlineMillis));
         process.moveAway(shape.roundTripMillis / 2);
         return process;
     }
@@ -156,14 +155,14 @@ public final class BusyCluster implements AutoCloseable {
 
     /** Takes several locks in one process. */
     List<Lease> leases(Client<Shop> client, int count, Duration duration) {
-        Coordination locks = Coordination.of(SimInternals.inProcess(client, sim, () -> ++processes));
+        Coordination locks = Coordination.of(UserProcess.offeredBy(client, sim, () -> ++processes, () -> true));
         return IntStream.range(0, count)
                 .mapToObj(i -> await(locks.lock("billing " + i).request(duration)))
                 .toList();
     }
 
     public <T> T await(CompletableFuture<T> future) {
-        SimInternals.await(sim, () -> "an answer", future::isDone, 60_000);
+        sim.await(() -> "an answer", future::isDone, 60_000);
         return future.join();
     }
 

@@ -1,8 +1,5 @@
 package io.quorate.system.sim.overload;
 
-import static io.quorate.testkit.sim.SimInternals.await;
-import static io.quorate.testkit.sim.SimInternals.world;
-
 import io.quorate.api.Outcome;
 import io.quorate.testkit.sim.SimCluster;
 import java.util.ArrayList;
@@ -34,7 +31,7 @@ public final class Calls {
         return call.get().whenComplete((outcome, failure) -> {
             open--;
             if (failure != null) {
-                world(cluster).failed("a call has failed: " + failure, failure);
+                cluster.world.failed("a call has failed: " + failure, failure);
             }
             outcomes.add(outcome);
         });
@@ -52,7 +49,7 @@ public final class Calls {
     public Calls every(long micros, Call call) {
         if (!isStopped) {
             burst(1, call);
-            world(cluster).scheduler().after(micros, () -> every(micros, call));
+            cluster.world.scheduler.after(micros, () -> every(micros, call));
         }
         return this;
     }
@@ -74,7 +71,7 @@ public final class Calls {
     /** Makes no more calls, and runs the cluster until the open ones have ended. */
     public Calls finish() {
         isStopped = true;
-        await(cluster, () -> "the end of " + open + " calls", () -> open == 0, 60_000);
+        cluster.await(() -> "the end of " + open + " calls", () -> open == 0, 60_000);
         return this;
     }
 

@@ -1,8 +1,5 @@
 package io.quorate.system.sim.overload;
 
-import static io.quorate.testkit.sim.SimInternals.await;
-import static io.quorate.testkit.sim.SimInternals.world;
-
 import io.quorate.api.Client;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.Outcome;
@@ -70,7 +67,7 @@ final class Crowd {
     /** Creates callers whose number and places follow from the seed and their name. */
     Crowd(BusyCluster cluster, String name, RequestMix mix, List<String> nodes) {
         this.cluster = cluster;
-        this.random = Randomness.of(world(cluster.sim).setup().seed(), name);
+        this.random = Randomness.of(cluster.sim.world.setup.seed(), name);
         this.mix = mix;
         this.nodes = nodes;
         size = (int) random.between(1, random.any(List.of(1, 4, 20, 100)));
@@ -169,13 +166,13 @@ final class Crowd {
 
     private Outcome<Integer> thrown(Throwable failure) {
         if (!(failure instanceof CommandFailedException)) {
-            world(cluster.sim).failed("a call has failed: " + failure, failure);
+            cluster.sim.world.failed("a call has failed: " + failure, failure);
         }
         return new Outcome.Decided<>(0, 0);
     }
 
     private void after(long micros, Runnable task) {
-        world(cluster.sim).scheduler().after(micros, task);
+        cluster.sim.world.scheduler.after(micros, task);
     }
 
     /** Counts the outcomes from now on, until the next call. */
@@ -187,7 +184,7 @@ final class Crowd {
     /** Makes no more first attempts, and runs the cluster until the open ones have ended. */
     void finish() {
         phase++;
-        await(cluster.sim, () -> "the end of " + open + " calls", () -> open == 0, 60_000);
+        cluster.sim.await(() -> "the end of " + open + " calls", () -> open == 0, 60_000);
     }
 
     @Override

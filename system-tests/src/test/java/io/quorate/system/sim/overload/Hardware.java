@@ -1,8 +1,5 @@
 package io.quorate.system.sim.overload;
 
-import static io.quorate.testkit.sim.SimInternals.node;
-import static io.quorate.testkit.sim.SimInternals.world;
-
 import io.quorate.api.NodeId;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.sim.SimCluster;
@@ -29,7 +26,7 @@ final class Hardware {
 
     Hardware(SimCluster sim) {
         this.sim = sim;
-        this.random = Randomness.of(world(sim).setup().seed(), "hardware");
+        this.random = Randomness.of(sim.world.setup.seed(), "hardware");
     }
 
     /** Lets the sync times change twice within some time: on all nodes together, as on shared storage, or on each node alone. */
@@ -45,7 +42,14 @@ final class Hardware {
                 int usual = syncs.get((int) Math.min(at / phaseMillis, syncs.size() - 1));
                 for (String name : nodes) {
                     long micros = random.between(700L * usual, 1_000L * usual);
-                    after(at, () -> node(sim, name).syncMicros(micros));
+                    after(
+                            at,
+                            () -> sim.node(name)
+                                    .life()
+                                    .orElseThrow()
+                                    .lanes
+                                    .writer()
+                                    .delayTasks(micros));
                 }
             }
         }
@@ -62,10 +66,17 @@ final class Hardware {
             story.add(name + (isCold ? " cold" : "") + (isThrottled ? " throttled" : "") + " x " + slowness);
             for (int at = 0; at <= WARM_UP_MILLIS; at += STEP_MILLIS) {
                 double cold = isCold ? COLD_SLOWNESS - (COLD_SLOWNESS - 1.0) * at / WARM_UP_MILLIS : 1;
-                after(at, () -> node(sim, name).slowProcessor(slowness * cold));
+                after(
+                        at,
+                        () -> sim.node(name)
+                                .life()
+                                .orElseThrow()
+                                .lanes
+                                .applier()
+                                .stretchWork(slowness * cold));
             }
             for (long at = random.below(STEP_MILLIS); isThrottled && at < millis; at += STEP_MILLIS) {
-                after(at, () -> node(sim, name).pause(1_000L * THROTTLED_MILLIS));
+                after(at, () -> sim.node(name).pause(1_000L * THROTTLED_MILLIS));
             }
             lastingSlowness.put(name, slowness * (isThrottled ? STEP_MILLIS / (STEP_MILLIS - THROTTLED_MILLIS) : 1));
         }
@@ -82,11 +93,11 @@ final class Hardware {
         long roundTrip = random.between(120, 220);
         long at = random.between(millis / 12, millis / 6);
         story.add("round trips of " + roundTrip + " ms after " + at + " ms on " + nodes);
-        after(at, () -> nodes.forEach(name -> world(sim).roundTrip(NodeId.of(name), roundTrip)));
+        after(at, () -> nodes.forEach(name -> sim.world.network.roundTrip(NodeId.of(name), roundTrip)));
     }
 
     private void after(long millis, Runnable change) {
-        world(sim).scheduler().after(1_000 * millis, change);
+        sim.world.scheduler.after(1_000 * millis, change);
     }
 
     @Override

@@ -1,12 +1,10 @@
 package io.quorate.system.sim.overload;
 
-import static io.quorate.testkit.sim.SimInternals.await;
-import static io.quorate.testkit.sim.SimInternals.node;
-
 import io.quorate.api.Client;
 import io.quorate.api.Outcome;
 import io.quorate.coordination.Lease;
 import io.quorate.spi.support.Randomness;
+import io.quorate.system.sim.Hang;
 import io.quorate.system.sim.failing.Shop;
 import io.quorate.system.sim.overload.BusyCluster.Bills;
 import io.quorate.system.sim.overload.BusyCluster.Plan;
@@ -198,7 +196,7 @@ final class HeavyUser {
         story.add(open + " open commands");
         Calls calls =
                 new Calls(cluster.sim).keepOpen(open, () -> client.propose(new Work(++rows > FAST_ROWS ? micros : 0)));
-        await(cluster.sim, () -> "the fast rows", () -> rows > FAST_ROWS, 30_000);
+        cluster.sim.await(() -> "the fast rows", () -> rows > FAST_ROWS, 30_000);
         watch(FIRST_MILLIS);
         calls.forgetOutcomes();
         watch(MILLIS - FIRST_MILLIS);
@@ -314,7 +312,7 @@ final class HeavyUser {
             crowd.keepOpen(millis * capacity);
         }
         story.add("a stall of " + stall + " ms on " + stalled);
-        stalled.forEach(node -> node(cluster.sim, node).hangApplier(1_000L * stall));
+        stalled.forEach(node -> Hang.applier(cluster.sim.node(node), 1_000L * stall));
         cluster.sim.runFor(stall + (long) catchUp + 4L * DEADLINE_MILLIS);
         Crowd.Tally calm = crowd.count();
         cluster.sim.runFor(2_000);

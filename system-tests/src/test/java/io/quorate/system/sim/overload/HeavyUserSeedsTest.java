@@ -1,12 +1,12 @@
 package io.quorate.system.sim.overload;
 
-import static io.quorate.testkit.sim.SimInternals.runSeeds;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.system.sim.Level;
+import io.quorate.testkit.internal.search.Seeds;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -25,7 +25,7 @@ class HeavyUserSeedsTest {
     void aLightClientKeepsItsDeadlinesAndItsLeaseBesideAHeavyUser(String protocol) {
         ProtocolFactory factory = Quorate.with().protocol(protocol);
         List<String> findings =
-                runSeeds(seed -> SimSetup.of(factory, seed), FROM, SEEDS, setup -> new HeavyUser(setup).run());
+                Seeds.results(seed -> SimSetup.of(factory, seed), FROM, SEEDS, setup -> new HeavyUser(setup).run());
         assertThat(findings).hasSize(SEEDS);
         assertThat(String.join(
                         "\n", findings.stream().filter(text -> !text.isEmpty()).toList()))
@@ -38,7 +38,7 @@ class HeavyUserSeedsTest {
     void flowControlCostsNothingOnADayThatPassesWithoutIt(String protocol) {
         ProtocolFactory factory = Quorate.with().protocol(protocol);
         List<OrdinaryDay.Verdict> verdicts =
-                runSeeds(seed -> SimSetup.of(factory, seed), FROM, SEEDS, OrdinaryDay::judge);
+                Seeds.results(seed -> SimSetup.of(factory, seed), FROM, SEEDS, OrdinaryDay::judge);
         assertThat(verdicts).hasSize(SEEDS);
         assertThat(verdicts.stream()
                         .filter(OrdinaryDay.Verdict::isFalseAlarm)

@@ -1,8 +1,5 @@
 package io.quorate.system.sim.overload;
 
-import static io.quorate.testkit.sim.SimInternals.await;
-import static io.quorate.testkit.sim.SimInternals.node;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -10,6 +7,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Outcome;
 import io.quorate.api.ReplicaStatus.Health.State;
 import io.quorate.internal.setup.MemberSettings;
+import io.quorate.system.sim.Hang;
 import io.quorate.system.sim.autopilot.Fleet;
 import io.quorate.system.sim.failing.Shop;
 import io.quorate.system.sim.overload.BusyCluster.Shape;
@@ -17,8 +15,8 @@ import io.quorate.system.sim.overload.UnevenCluster.Jam;
 import io.quorate.system.sim.overload.UnevenCluster.Print;
 import io.quorate.system.sim.overload.UnevenCluster.Work;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals.World;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -52,7 +50,7 @@ class LaggingLeaderTest {
         start(shape, 3, world -> {});
     }
 
-    private void start(Shape shape, int voters, Consumer<World> prepare) {
+    private void start(Shape shape, int voters, Consumer<SimWorld> prepare) {
         cluster = new UnevenCluster(
                 SimSetup.of(Quorate.with().protocol(protocol), 1).withNodes(voters), shape, prepare);
         sim = cluster.sim;
@@ -90,7 +88,7 @@ class LaggingLeaderTest {
     }
 
     private <T> T result(CompletableFuture<Outcome<T>> future) {
-        await(sim, () -> "an answer", future::isDone, 60_000);
+        sim.await(() -> "an answer", future::isDone, 60_000);
         return future.join().orThrow();
     }
 
@@ -162,7 +160,7 @@ class LaggingLeaderTest {
     }
 
     private void throttle(String node) {
-        node(sim, node).pause(165_000);
+        sim.node(node).pause(165_000);
         sim.at(sim.nowMillis() + 200, () -> throttle(node));
     }
 
@@ -193,7 +191,7 @@ class LaggingLeaderTest {
         cluster.host(leader).isHeapFull = true;
         var unused = cluster.replica(leader).propose(new Work(0));
         sim.runFor(500);
-        node(sim, leader).pause(1_000L * millis);
+        sim.node(leader).pause(1_000L * millis);
         sim.runFor(3_000);
         result(cluster.replica(follower).propose(new Work(0)));
         assertThat(cluster.nodesIn(State.DEGRADED)).containsExactly(leader);
@@ -225,8 +223,8 @@ class LaggingLeaderTest {
         start(
                 FAILING_ALONE,
                 3,
-                world -> world.membership(node -> new MemberSettings(
-                        List.of(), Fleet.settings(3, "", node.id().text().equals("n1") ? 2 : 1))));
+                world -> world.membership = node -> new MemberSettings(
+                        List.of(), Fleet.settings(3, "", node.id.text().equals("n1") ? 2 : 1)));
         sim.runFor(RECOVERY_MILLIS);
         findRoles();
         assertThat(leader).isEqualTo("n1");
@@ -235,7 +233,7 @@ class LaggingLeaderTest {
         cluster.host(leader).slowness = 10;
         Calls peak = load(10);
         load(7);
-        await(sim, () -> "a new leader", () -> sim.leaderships() > leaderships, RECOVERY_MILLIS);
+        sim.await(() -> "a new leader", () -> sim.leaderships() > leaderships, RECOVERY_MILLIS);
         peak.finish();
         sim.runFor(60_000);
         assertThat(cluster.nodesIn(State.SERVING)).contains(leader);
@@ -342,7 +340,7 @@ class LaggingLeaderTest {
     void theLeaderStaysDuringALongReport() {
         start(new Shape(true, true, 0));
         Calls calls = load(40);
-        node(sim, leader).hangReports(20_000_000);
+        Hang.reports(sim.node(leader), 20_000_000);
         CompletableFuture<?> report = cluster.replica(leader).query(new Shop.Lines());
         sim.runFor(4_000);
         assertThat(report).isNotDone();
@@ -363,8 +361,8 @@ class LaggingLeaderTest {
 
     /** Lets the log of a node complete one write in 1.5 s. */
     private void syncSlowly(String node) {
-        node(sim, node).hangWriter(1_499_900);
-        world(sim).scheduler().after(1_500_000, () -> syncSlowly(node));
+        Hang.writer(sim.node(node), 1_499_900);
+        sim.world.scheduler.after(1_500_000, () -> syncSlowly(node));
     }
 
     @Test

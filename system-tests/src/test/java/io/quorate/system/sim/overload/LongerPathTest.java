@@ -1,7 +1,5 @@
 package io.quorate.system.sim.overload;
 
-import static io.quorate.testkit.sim.SimInternals.node;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -42,7 +40,7 @@ class LongerPathTest {
     }
 
     private static void moveAway(BusyCluster cluster, List<String> nodes, int roundTripMillis) {
-        nodes.forEach(node -> world(cluster.sim).roundTrip(NodeId.of(node), roundTripMillis));
+        nodes.forEach(node -> cluster.sim.world.network.roundTrip(NodeId.of(node), roundTripMillis));
     }
 
     /** The clients together write 2.5 MB a second. A new leader would hide the fault, because all nodes measure their paths to it. */
@@ -152,7 +150,15 @@ class LongerPathTest {
             SimSetup setup =
                     SimSetup.of(Quorate.with().protocol(protocol), seed).withNodes(voters);
             try (BusyCluster cluster = new BusyCluster(setup, new Shape(false, true, 0))) {
-                cluster.sim.names().forEach(name -> node(cluster.sim, name).syncMicros(1_000L * syncMillis));
+                cluster.sim
+                        .names()
+                        .forEach(name -> cluster.sim
+                                .node(name)
+                                .life()
+                                .orElseThrow()
+                                .lanes
+                                .writer()
+                                .delayTasks(1_000L * syncMillis));
                 assertAllDecided(
                         cluster, clients(cluster, place), bytes, () -> moveAway(cluster, cluster.sim.names(), 200));
             } catch (AssertionError e) {

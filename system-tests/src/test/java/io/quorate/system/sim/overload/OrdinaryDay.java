@@ -77,7 +77,7 @@ final class OrdinaryDay {
         SimSetup watched = SimSetup.of(new WatchedFactory(setup.factory(), () -> transfers), setup.seed());
         watched = setup.recording() ? watched.recorded() : watched;
         try (BusyCluster cluster = new BusyCluster(
-                watched.withNodes(random.chance(0.2) ? 5 : 3), shape, world -> world.flowControl(hasFlowControl))) {
+                watched.withNodes(random.chance(0.2) ? 5 : 3), shape, world -> world.hasFlowControl = hasFlowControl)) {
             OrdinaryDay day = new OrdinaryDay(random, shape, cluster);
             day.story.add(shape + ", leader " + cluster.leader());
             cluster.sim.runFor(beginMillis);

@@ -1,11 +1,11 @@
 package io.quorate.system.sim.overload;
 
-import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
 import io.quorate.api.Client;
 import io.quorate.api.Outcome;
+import io.quorate.system.sim.Hang;
 import io.quorate.system.sim.failing.Shop;
 import io.quorate.system.sim.overload.BusyCluster.Shape;
 import io.quorate.system.sim.overload.BusyCluster.Touch;
@@ -63,7 +63,7 @@ class OverloadAfterAStallTest {
 
     private static void stall(SimCluster sim, String node, Stall stall) {
         switch (stall) {
-            case SLOW_QUERY -> node(sim, node).hangApplier(STALL_MILLIS * 1_000L);
+            case SLOW_QUERY -> Hang.applier(sim.node(node), STALL_MILLIS * 1_000L);
             case CUT_OFF -> sim.isolate(node);
             case NO_QUORUM -> sim.names().forEach(sim::isolate);
         }

@@ -1,7 +1,5 @@
 package io.quorate.system.sim.overload;
 
-import static io.quorate.testkit.sim.SimInternals.await;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -49,8 +47,8 @@ class SettlingLeaderTest {
         cluster = new UnevenCluster(
                 setup(3),
                 new Shape(false, failsAlone, roundTripMillis),
-                world -> world.membership(node -> new MemberSettings(
-                        List.of(), Fleet.settings(3, "", node.id().text().equals(PREFERRED) ? 2 : 1))));
+                world -> world.membership = node -> new MemberSettings(
+                        List.of(), Fleet.settings(3, "", node.id.text().equals(PREFERRED) ? 2 : 1)));
         sim = cluster.sim;
         sim.runFor(RECOVERY_MILLIS);
         assertThat(leader()).isEqualTo(PREFERRED);
@@ -85,11 +83,7 @@ class SettlingLeaderTest {
 
     private void awaitTransfer() {
         String old = leader();
-        await(
-                sim,
-                () -> "a successor of " + old,
-                () -> !sim.leader().orElse(old).equals(old),
-                RECOVERY_MILLIS);
+        sim.await(() -> "a successor of " + old, () -> !sim.leader().orElse(old).equals(old), RECOVERY_MILLIS);
     }
 
     // Leading makes a node slow
@@ -228,7 +222,7 @@ class SettlingLeaderTest {
             sim.runFor(millis);
             String second = leader();
             cluster.host(second).slowness = 10;
-            await(sim, () -> "a successor", () -> !sim.leader().orElse(second).equals(second), 2 * RECOVERY_MILLIS);
+            sim.await(() -> "a successor", () -> !sim.leader().orElse(second).equals(second), 2 * RECOVERY_MILLIS);
             assertThat(leader()).isEqualTo(first);
             first = second;
         }
@@ -271,13 +265,13 @@ class SettlingLeaderTest {
 
     /** The node first has to apply the rest of the import. */
     private void awaitFailback() {
-        await(sim, () -> "the failback", () -> sim.leader().orElse("").equals(PREFERRED), 3 * RECOVERY_MILLIS);
+        sim.await(() -> "the failback", () -> sim.leader().orElse("").equals(PREFERRED), 3 * RECOVERY_MILLIS);
     }
 
     @Test
     void aSlowerPreferredNodeLeadsAgainAfterAnImport() {
         startWithPreferredNode(false, 0);
-        world(sim).roundTrip(NodeId.of("n3"), 80);
+        sim.world.network.roundTrip(NodeId.of("n3"), 80);
         cluster.host(PREFERRED).slowness = 2;
         load(20);
         importUntilTransfer();

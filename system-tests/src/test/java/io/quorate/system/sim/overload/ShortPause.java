@@ -9,7 +9,6 @@ import io.quorate.system.sim.failing.Shop;
 import io.quorate.system.sim.overload.BusyCluster.Shape;
 import io.quorate.system.sim.overload.BusyCluster.Touch;
 import io.quorate.testkit.sim.Fault;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,17 +30,15 @@ public record ShortPause(Shape shape, boolean forwards, boolean hasDeadFollower,
     /** Returns a setup whose followers refuse requests. */
     public static SimSetup withoutForwarding(SimSetup setup) {
         ReplicaLimits usual = setup.limits();
-        return SimInternals.withLimits(
-                setup,
-                new ReplicaLimits(
-                        false,
-                        usual.deadlineTicks(),
-                        usual.pendingBytes(),
-                        usual.commandBytes(),
-                        usual.messageBytes(),
-                        usual.tailBytes(),
-                        usual.inboxBytes(),
-                        usual.waitingReads()));
+        return setup.with(new ReplicaLimits(
+                false,
+                usual.deadlineTicks(),
+                usual.pendingBytes(),
+                usual.commandBytes(),
+                usual.messageBytes(),
+                usual.tailBytes(),
+                usual.inboxBytes(),
+                usual.waitingReads()));
     }
 
     /** Returns the violated demands. */
@@ -66,7 +63,7 @@ public record ShortPause(Shape shape, boolean forwards, boolean hasDeadFollower,
             cluster.sim.runFor(1_100 + Math.floorMod(67 * setup.seed(), 450));
             int leaderships = cluster.sim.leaderships();
             // The pause begins while the leader has tried a command that no follower will get in time.
-            SimInternals.world(cluster.sim).holdFrames(NodeId.of(leader), 1_000L * millis);
+            cluster.sim.world.network.holdFrames(NodeId.of(leader), 1_000L * millis);
             cluster.sim.runFor(12);
             pause(cluster, leader, millis - 12);
             cluster.sim.runFor(millis + 500);

@@ -1,7 +1,5 @@
 package io.quorate.system.sim.overload;
 
-import static io.quorate.testkit.sim.SimInternals.node;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -14,8 +12,8 @@ import io.quorate.system.sim.overload.BusyCluster.Shape;
 import io.quorate.system.sim.overload.BusyCluster.Touch;
 import io.quorate.system.sim.overload.BusyCluster.Work;
 import io.quorate.system.sim.overload.RequestMix.Upload;
-import io.quorate.testkit.sim.SimInternals.World;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -29,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SlowSyncsTest {
     private static final long SYNC_MICROS = 150_000;
 
-    private static BusyCluster start(String protocol, Consumer<World> prepare) {
+    private static BusyCluster start(String protocol, Consumer<SimWorld> prepare) {
         return new BusyCluster(SimSetup.of(Quorate.with().protocol(protocol), 1), Shape.PLAIN, prepare);
     }
 
@@ -48,7 +46,8 @@ class SlowSyncsTest {
     }
 
     private static void slowDown(BusyCluster cluster, List<String> nodes) {
-        nodes.forEach(name -> node(cluster.sim, name).syncMicros(SYNC_MICROS));
+        nodes.forEach(name ->
+                cluster.sim.node(name).life().orElseThrow().lanes.writer().delayTasks(SYNC_MICROS));
     }
 
     @ParameterizedTest(name = "{0}, at the {1}, slow disks: {2}")
@@ -85,7 +84,7 @@ class SlowSyncsTest {
         Upload row = new Upload(micros, new byte[bytes]);
         assertThat(decidedInLoop(start(protocol), place, open, row))
                 .isGreaterThan(
-                        0.8 * decidedInLoop(start(protocol, world -> world.flowControl(false)), place, open, row));
+                        0.8 * decidedInLoop(start(protocol, world -> world.hasFlowControl = false), place, open, row));
     }
 
     private static double decidedInLoop(BusyCluster cluster, String place, int open, Upload row) {
@@ -142,7 +141,15 @@ class SlowSyncsTest {
             Upload value = new Upload(0, new byte[25_000]);
             Calls calls = new Calls(cluster.sim).every(20_000, () -> client.propose(value));
             cluster.sim.runFor(2_000);
-            cluster.sim.names().forEach(name -> node(cluster.sim, name).syncMicros(700_000));
+            cluster.sim
+                    .names()
+                    .forEach(name -> cluster.sim
+                            .node(name)
+                            .life()
+                            .orElseThrow()
+                            .lanes
+                            .writer()
+                            .delayTasks(700_000));
             cluster.sim.runFor(20_000);
             assertThat(calls.finish().losses()).isEmpty();
         }
@@ -152,7 +159,15 @@ class SlowSyncsTest {
     void aRemoteClientGetsUsedToSyncsOfMoreThanHalfASecond() {
         try (BusyCluster cluster = start("raft")) {
             Client<Shop> client = warmClient(cluster, "remote follower");
-            cluster.sim.names().forEach(name -> node(cluster.sim, name).syncMicros(700_000));
+            cluster.sim
+                    .names()
+                    .forEach(name -> cluster.sim
+                            .node(name)
+                            .life()
+                            .orElseThrow()
+                            .lanes
+                            .writer()
+                            .delayTasks(700_000));
             Upload value = new Upload(0, new byte[10_000]);
             Calls calls = new Calls(cluster.sim).every(25_000, () -> client.propose(value));
             cluster.sim.runFor(15_000);
@@ -168,7 +183,7 @@ class SlowSyncsTest {
     void aLoadIsDecidedAgainWhenTheNearFollowerHasFailed(String protocol, String place) {
         try (BusyCluster cluster = start(protocol)) {
             Client<Shop> client = warmClient(cluster, place);
-            world(cluster.sim).roundTrip(NodeId.of(cluster.follower()), 150);
+            cluster.sim.world.network.roundTrip(NodeId.of(cluster.follower()), 150);
             cluster.sim.crash(cluster.sim.others(cluster.leader()).get(1));
             Upload value = new Upload(0, new byte[30_000]);
             Calls calls = new Calls(cluster.sim).every(10_000, () -> client.propose(value));
@@ -208,8 +223,8 @@ class SlowSyncsTest {
     })
     void aDiskWithoutSpareBandwidthKeepsTheLogShort(String protocol, String place, int seed) {
         SimSetup setup = SimSetup.of(Quorate.with().protocol(protocol), seed);
-        try (BusyCluster cluster =
-                new BusyCluster(setup, Shape.PLAIN, world -> world.atSetUp(node -> node.limitDisk(12_000_000)))) {
+        try (BusyCluster cluster = new BusyCluster(
+                setup, Shape.PLAIN, world -> world.atSetUp = node -> node.disk.bytesPerSecond = 12_000_000)) {
             Client<Shop> client = warmClient(cluster, place);
             Client<Shop> other = cluster.client(cluster.leader(), true);
             Upload document = new Upload(0, new byte[60_000]);

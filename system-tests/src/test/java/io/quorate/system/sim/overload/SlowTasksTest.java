@@ -1,7 +1,5 @@
 package io.quorate.system.sim.overload;
 
-import static io.quorate.testkit.sim.SimInternals.await;
-import static io.quorate.testkit.sim.SimInternals.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -13,7 +11,7 @@ import io.quorate.system.sim.overload.BusyCluster.Plan;
 import io.quorate.system.sim.overload.BusyCluster.Shape;
 import io.quorate.system.sim.overload.BusyCluster.Work;
 import io.quorate.testkit.internal.engine.SlowTask;
-import io.quorate.testkit.sim.SimInternals.Node;
+import io.quorate.testkit.sim.SimNode;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -52,12 +50,12 @@ class SlowTasksTest {
     @Test
     void theClockOfTheRuntimeSeesTheTimeOfATask() {
         try (BusyCluster cluster = start()) {
-            Node node = node(cluster.sim, cluster.leader());
+            SimNode node = cluster.sim.node(cluster.leader());
             CompletableFuture<Long> nanos = new CompletableFuture<>();
-            node.applier().execute(() -> {
-                long begin = node.clocks().nanos();
+            node.life().orElseThrow().lanes.applier().execute(() -> {
+                long begin = node.life().orElseThrow().clocks.nanos();
                 SlowTask.spend(7_000);
-                nanos.complete(node.clocks().nanos() - begin);
+                nanos.complete(node.life().orElseThrow().clocks.nanos() - begin);
             });
             assertThat(cluster.await(nanos)).isEqualTo(7_000_000);
         }
@@ -77,7 +75,7 @@ class SlowTasksTest {
             cluster.sim.crash(victim);
             cluster.sim.restart(victim);
             assertThat(calls.finish().count(Outcome.Decided.class)).isEqualTo(20);
-            await(cluster.sim, () -> "agreement", cluster.sim::converged, 10_000);
+            cluster.sim.await(() -> "agreement", cluster.sim::converged, 10_000);
             return cluster.sim.traceHash();
         }
     }

@@ -1,7 +1,5 @@
 package io.quorate.system.sim.overload;
 
-import static io.quorate.testkit.sim.SimInternals.await;
-
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.NodeId;
@@ -15,8 +13,8 @@ import io.quorate.system.sim.failing.ShopStore;
 import io.quorate.system.sim.overload.BusyCluster.Shape;
 import io.quorate.testkit.internal.engine.SlowTask;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals.World;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -89,17 +87,17 @@ final class UnevenCluster implements AutoCloseable {
     private final Shape shape;
     private final Map<String, Host> hosts = new TreeMap<>();
 
-    UnevenCluster(SimSetup setup, Shape shape, Consumer<World> prepare) {
+    UnevenCluster(SimSetup setup, Shape shape, Consumer<SimWorld> prepare) {
         this.shape = shape;
-        World world = World.of(setup, machine(""));
-        world.slowTasks(true);
-        world.expectDegraded();
-        world.atSetUp(node -> node.install(machine(node.id().text())));
+        SimWorld world = SimWorld.of(setup, machine(""));
+        world.hasSlowTasks = true;
+        world.expectsDegraded = true;
+        world.atSetUp = node -> node.install(machine(node.id.text()));
         prepare.accept(world);
-        sim = world.start();
+        sim = new SimCluster(world);
         sim.names().forEach(node -> host(node).leads = () -> sim.leader().equals(Optional.of(node)));
-        sim.names().forEach(node -> world.roundTrip(NodeId.of(node), shape.roundTripMillis()));
-        await(sim, () -> "all nodes serve", () -> nodesIn(State.SERVING).equals(sim.names()), 30_000);
+        sim.names().forEach(node -> world.network.roundTrip(NodeId.of(node), shape.roundTripMillis()));
+        sim.await(() -> "all nodes serve", () -> nodesIn(State.SERVING).equals(sim.names()), 30_000);
         sim.runFor(3_000);
     }
 

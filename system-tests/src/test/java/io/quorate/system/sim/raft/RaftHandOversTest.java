@@ -3,7 +3,7 @@ package io.quorate.system.sim.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.raft.MakingRaft;
-import io.quorate.testkit.sim.HandOvers;
+import io.quorate.system.sim.searches.HandOvers;
 import io.quorate.testkit.sim.SimSetup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.raft.MakingRaft;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.system.sim.Level;
-import io.quorate.testkit.sim.PartialPartition;
-import io.quorate.testkit.sim.PartialPartition.Kind;
-import io.quorate.testkit.sim.PartialPartition.Result;
-import io.quorate.testkit.sim.RandomPartitions;
+import io.quorate.system.sim.searches.PartialPartition;
+import io.quorate.system.sim.searches.PartialPartition.Kind;
+import io.quorate.system.sim.searches.PartialPartition.Result;
+import io.quorate.system.sim.searches.RandomPartitions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.raft.MakingRaft;
 import io.quorate.system.sim.Level;
-import io.quorate.testkit.sim.Seeds;
-import io.quorate.testkit.sim.SimReport;
-import io.quorate.testkit.sim.TraceHashes;
-import io.quorate.testkit.sim.UnequalState;
+import io.quorate.system.sim.searches.TraceHashes;
+import io.quorate.system.sim.searches.UnequalState;
+import io.quorate.testkit.internal.search.Seeds;
+import io.quorate.testkit.internal.search.SimReport;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

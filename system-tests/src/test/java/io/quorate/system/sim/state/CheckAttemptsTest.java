@@ -1,6 +1,5 @@
 package io.quorate.system.sim.state;
 
-import static io.quorate.testkit.sim.SimInternals.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,9 +9,11 @@ import io.quorate.api.NodeId;
 import io.quorate.internal.admin.StateCheck;
 import io.quorate.internal.format.CopyLostException;
 import io.quorate.spi.plugin.Dialer.RefusedException;
+import io.quorate.system.sim.Hang;
+import io.quorate.testkit.internal.life.SimOperator;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,12 +33,12 @@ class CheckAttemptsTest {
     private String follower;
 
     private void start(String protocol, boolean offersView, boolean failsAlone) {
-        SimInternals.World world = SimInternals.World.of(
+        SimWorld world = SimWorld.of(
                 SimSetup.of(Quorate.with().protocol(protocol), 1), new SlowState(offersView, failsAlone).machine);
-        world.slowTasks(true);
-        world.atSetUp(node -> node.install(
-                states.computeIfAbsent(node.id().text(), any -> new SlowState(offersView, failsAlone)).machine));
-        cluster = world.start();
+        world.hasSlowTasks = true;
+        world.atSetUp = node -> node.install(
+                states.computeIfAbsent(node.id.text(), any -> new SlowState(offersView, failsAlone)).machine);
+        cluster = new SimCluster(world);
         Stream.of("n1", "n2", "n3", "n4").forEach(node -> cluster.time().setCalendar(node, 0));
         cluster.runFor(4_000);
         leader = cluster.leader().orElseThrow();
@@ -50,7 +51,7 @@ class CheckAttemptsTest {
     }
 
     private void assertThatCheckSucceedsAt(String node) throws IOException {
-        StateCheck check = admin(cluster, node).check();
+        StateCheck check = SimOperator.at(cluster, node).check();
         assertThat(check.isComplete() && check.isEqual()).as("%s", check).isTrue();
     }
 
@@ -68,8 +69,7 @@ class CheckAttemptsTest {
         long decided = cluster.decided();
         states.values().forEach(state -> state.saves = 0);
         start.run();
-        SimInternals.await(
-                cluster,
+        cluster.await(
                 () -> "the replay",
                 () -> cluster.replicaStatus(node)
                         .filter(now -> now.applied() >= decided)
@@ -131,15 +131,15 @@ class CheckAttemptsTest {
         start("raft", false, false);
         cluster.crash(cluster.others(leader, follower).get(0));
         cluster.runFor(4_000);
-        Stream.of(leader, follower)
-                .forEach(node -> SimInternals.node(cluster, node).hangApplier(200_000));
+        Stream.of(leader, follower).forEach(node -> Hang.applier(cluster.node(node), 200_000));
         List<StateCheck> checks = new ArrayList<>();
         cluster.at(
                 cluster.nowMillis() + 100,
                 () -> assertThatNoException()
-                        .isThrownBy(() -> checks.add(admin(cluster, leader).check())));
+                        .isThrownBy(
+                                () -> checks.add(SimOperator.at(cluster, leader).check())));
 
-        checks.add(admin(cluster, leader).check());
+        checks.add(SimOperator.at(cluster, leader).check());
 
         assertThat(checks)
                 .hasSize(2)
@@ -168,7 +168,7 @@ class CheckAttemptsTest {
         states.get(follower).failures.add(new IllegalStateException("anna's\nbalance" + "\u20ac".repeat(5_000)));
         long began = cluster.nowMillis();
 
-        assertThatThrownBy(() -> admin(cluster, asked).check())
+        assertThatThrownBy(() -> SimOperator.at(cluster, asked).check())
                 .isInstanceOf(RefusedException.class)
                 .hasNoCause()
                 .hasMessageContainingAll(follower + " could not save its state", "anna's?balance");

@@ -19,9 +19,8 @@ import io.quorate.internal.setup.RememberedTypes;
 import io.quorate.system.sim.Protocols;
 import io.quorate.testkit.StateMachineCheck;
 import io.quorate.testkit.TestCluster;
+import io.quorate.testkit.internal.life.SimDisasters;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimDisasters;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -278,7 +277,7 @@ class RefusedBeginningsTest {
         form(corrected);
         sell("first");
 
-        SimInternals.world(cluster).expectDegraded();
+        cluster.world.expectsDegraded = true;
         cluster.crash("n2");
         cluster.restart(
                 "n2", opening((shop, context) -> shop.sales.add(context.date().toString())));

@@ -1,6 +1,5 @@
 package io.quorate.system.sim.state;
 
-import static io.quorate.testkit.sim.SimInternals.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,9 +15,11 @@ import io.quorate.api.ReplicaStatus.Health.State;
 import io.quorate.internal.admin.StateCheck;
 import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.state.SnapshotPolicy;
+import io.quorate.system.sim.Hang;
+import io.quorate.testkit.internal.life.SimOperator;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,16 +52,16 @@ class SlowStateTest {
     private long longestPause;
 
     private void start(String protocol, long snapshotEntries, Supplier<SlowState> state) {
-        SimInternals.World world = SimInternals.World.of(
+        SimWorld world = SimWorld.of(
                 SimSetup.of(Quorate.with().protocol(protocol), 1)
                         .withSnapshots(
                                 new SnapshotPolicy(snapshotEntries, 1 << 30, 1, 0, 1 << 30, 1 << 30, 1 << 30),
                                 transfers)
                         .withMessages(messageBytes),
                 state.get().machine);
-        world.slowTasks(true);
-        world.atSetUp(node -> node.install(states.computeIfAbsent(node.id().text(), any -> state.get()).machine));
-        cluster = world.start();
+        world.hasSlowTasks = true;
+        world.atSetUp = node -> node.install(states.computeIfAbsent(node.id.text(), any -> state.get()).machine);
+        cluster = new SimCluster(world);
         cluster.runFor(4_000);
         leader = cluster.leader().orElseThrow();
         follower = cluster.others(leader).get(0);
@@ -106,11 +107,11 @@ class SlowStateTest {
     }
 
     private void await(String what, BooleanSupplier condition, long maxMillis) {
-        SimInternals.await(cluster, () -> what, condition, maxMillis);
+        cluster.await(() -> what, condition, maxMillis);
     }
 
     private void assertThatCheckSucceedsAt(String node) throws IOException {
-        StateCheck check = admin(cluster, node).check();
+        StateCheck check = SimOperator.at(cluster, node).check();
         assertThat(check.digests()).doesNotContainValue("");
         assertThat(check.isEqual()).as("%s", check).isTrue();
     }
@@ -192,14 +193,15 @@ class SlowStateTest {
         startWithViews("raft", NEVER);
         assertThatCheckSucceedsAt(leader);
         states.values().forEach(state -> state.saveMillis = 300);
-        SimInternals.node(cluster, cluster.others(leader, follower).get(0)).hangApplier(200_000);
+        Hang.applier(cluster.node(cluster.others(leader, follower).get(0)), 200_000);
         List<StateCheck> later = new ArrayList<>();
         cluster.at(
                 cluster.nowMillis() + 100,
                 () -> assertThatNoException()
-                        .isThrownBy(() -> later.add(admin(cluster, follower).check())));
+                        .isThrownBy(() ->
+                                later.add(SimOperator.at(cluster, follower).check())));
 
-        StateCheck first = admin(cluster, leader).check();
+        StateCheck first = SimOperator.at(cluster, leader).check();
 
         assertThat(first.isComplete() && later.get(0).isComplete()).isTrue();
         assertThat(first.index()).isLessThan(later.get(0).index());
@@ -242,7 +244,7 @@ class SlowStateTest {
         cluster.runFor(1_000);
         long began = cluster.nowMillis();
 
-        StateCheck check = admin(cluster, leader).check();
+        StateCheck check = SimOperator.at(cluster, leader).check();
 
         assertThat(cluster.nowMillis() - began).isLessThan(330_000);
         assertThat(check.digests().values()).containsOnlyOnce("");
@@ -296,7 +298,7 @@ class SlowStateTest {
         cluster.crash(follower);
         long began = cluster.nowMillis();
 
-        StateCheck check = admin(cluster, leader).check();
+        StateCheck check = SimOperator.at(cluster, leader).check();
 
         assertThat(cluster.nowMillis() - began).isLessThan(30_000);
         assertThat(check.digests()).containsEntry(NodeId.of(follower), "");
@@ -309,7 +311,8 @@ class SlowStateTest {
         cluster.others(leader).forEach(cluster::crash);
         long began = cluster.nowMillis();
 
-        assertThatThrownBy(() -> admin(cluster, leader).check()).hasMessageContaining("the states were not compared");
+        assertThatThrownBy(() -> SimOperator.at(cluster, leader).check())
+                .hasMessageContaining("the states were not compared");
 
         assertThat(cluster.nowMillis() - began).isLessThan(6_000);
     }
@@ -364,11 +367,11 @@ class SlowStateTest {
         messageBytes = 512;
         start("raft", NEVER, () -> new SlowState(true, true));
         cluster.runFor(60_000);
-        cluster.names().forEach(node -> SimInternals.node(cluster, node).hangApplier(1_000_000));
+        cluster.names().forEach(node -> Hang.applier(cluster.node(node), 1_000_000));
         cluster.runFor(250);
         cluster.names().forEach(cluster::crash);
         cluster.names().forEach(cluster::restart);
-        cluster.names().forEach(node -> SimInternals.node(cluster, node).slowDisk(50));
+        cluster.names().forEach(node -> cluster.node(node).disk.slowness(50));
 
         boolean advisesSkip = cluster.runUntil(
                 () -> cluster.names().stream()

@@ -1,6 +1,5 @@
 package io.quorate.system.sim.state;
 
-import static io.quorate.testkit.sim.SimInternals.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -13,6 +12,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.internal.admin.StateCheck;
 import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.state.SnapshotPolicy;
+import io.quorate.testkit.internal.life.SimOperator;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import java.io.DataInputStream;
@@ -79,7 +79,7 @@ class StateCheckTest {
     }
 
     private StateCheck check(String node) throws IOException {
-        StateCheck check = admin(cluster, node).check();
+        StateCheck check = SimOperator.at(cluster, node).check();
         assertThat(check.isEqual()).isTrue();
         return check;
     }

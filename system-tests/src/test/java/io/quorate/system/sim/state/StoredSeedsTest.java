@@ -3,8 +3,8 @@ package io.quorate.system.sim.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.sim.Protocols;
+import io.quorate.testkit.internal.search.Simulation;
 import io.quorate.testkit.sim.SimSetup;
-import io.quorate.testkit.sim.Simulation;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

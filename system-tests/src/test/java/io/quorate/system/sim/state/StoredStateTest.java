@@ -1,8 +1,5 @@
 package io.quorate.system.sim.state;
 
-import static io.quorate.testkit.sim.SimInternals.admin;
-import static io.quorate.testkit.sim.SimInternals.node;
-import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Change;
@@ -14,11 +11,12 @@ import io.quorate.internal.admin.AdminRequest;
 import io.quorate.internal.admin.StateCheck;
 import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.state.SnapshotPolicy;
+import io.quorate.system.sim.Hang;
+import io.quorate.testkit.internal.life.SimOperator;
 import io.quorate.testkit.sim.Ledger;
 import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
-import io.quorate.testkit.sim.SimInternals.Node;
+import io.quorate.testkit.sim.SimNode;
 import io.quorate.testkit.sim.SimSetup;
 import io.quorate.testkit.toy.ToyFactory;
 import java.io.IOException;
@@ -72,7 +70,7 @@ class StoredStateTest {
             cluster.runFor(5);
         }
         cluster.runFor(100);
-        assertThat(node(cluster, leader).committed())
+        assertThat(cluster.node(leader).disk.committed())
                 .isGreaterThan(status(leader).applied() - POLICY.entries());
     }
 
@@ -82,11 +80,12 @@ class StoredStateTest {
         cluster.runFor(2 * SECOND);
         write(3);
         String node = leader();
-        long committed = node(cluster, node).committed();
+        long committed = cluster.node(node).disk.committed();
         assertThat(committed).isBetween(30L, status(node).applied() - 1);
         cluster.crash(node);
         cluster.restart(node);
-        assertThat(node(cluster, node).ledger().view()).isEqualTo(world(cluster).viewAt(committed));
+        assertThat(cluster.node(node).life().orElseThrow().ledger.view())
+                .isEqualTo(cluster.world.applied.viewAt(committed));
         until("agreement", cluster::converged);
         assertNoSnapshotWasEverWritten();
     }
@@ -125,10 +124,12 @@ class StoredStateTest {
         TransferSettings usual = TransferSettings.DEFAULT;
         TransferSettings refusing =
                 new TransferSettings(usual.chunkBytes(), usual.windowBytes(), usual.bytesPerSecond(), 1, 500);
-        cluster = SimCluster.withStoredState(world(cluster).setup().withSnapshots(POLICY, refusing));
+        cluster = SimCluster.withStoredState(cluster.world.setup.withSnapshots(POLICY, refusing));
         cluster.restart(leaveBehind());
         cluster.runFor(30 * SECOND);
-        assertThat(node(cluster, leader()).snapshotChanges()).as("one export").isEqualTo(1);
+        assertThat(cluster.node(leader()).disk.snapshots.changes())
+                .as("one export")
+                .isEqualTo(1);
     }
 
     @Test
@@ -136,7 +137,7 @@ class StoredStateTest {
     void aCheckDoesNotWaitForEverForADigestThatHangs() throws IOException {
         write(10);
         slowDownExports(cluster.others(leader()).get(0), 3_600);
-        assertThat(admin(cluster, leader()).check().isComplete()).isFalse();
+        assertThat(SimOperator.at(cluster, leader()).check().isComplete()).isFalse();
     }
 
     @Test
@@ -158,7 +159,8 @@ class StoredStateTest {
         assertThat(status(leader()).snapshot()).isPositive();
         cluster.runFor(15 * SECOND);
         cluster.names()
-                .forEach(node -> assertThat(node(cluster, node).snapshots()).isEmpty());
+                .forEach(node -> assertThat(cluster.node(node).disk.snapshots.published())
+                        .isEmpty());
     }
 
     @Test
@@ -168,13 +170,15 @@ class StoredStateTest {
         slowDownExports(donor, 30);
         cluster.restart(lost);
         cluster.runFor(5 * SECOND);
-        assertThat(admin(cluster, donor).status().notes())
+        assertThat(SimOperator.at(cluster, donor).status().notes())
                 .contains(donor + " reads its database for a snapshot: 0 bytes so far");
         write(2 * LONGEST_LOG);
         cluster.runFor(2 * SECOND);
         assertThat(status(donor).snapshot()).isZero();
         until("agreement", cluster::converged);
-        assertThat(node(cluster, donor).snapshotChanges()).as("one export").isEqualTo(1);
+        assertThat(cluster.node(donor).disk.snapshots.changes())
+                .as("one export")
+                .isEqualTo(1);
     }
 
     @Test
@@ -193,7 +197,7 @@ class StoredStateTest {
 
     @Test
     void anotherMemberExportsIfADownloadLosesItsDonor() {
-        cluster = SimCluster.withStoredState(world(cluster).setup().withBallast(1 << 20));
+        cluster = SimCluster.withStoredState(cluster.world.setup.withBallast(1 << 20));
         write(50);
         cluster.runFor(2 * SECOND);
         cluster.traffic().limit(100 << 10);
@@ -218,7 +222,7 @@ class StoredStateTest {
         String asked = leader();
         cluster.join("n4");
         until("n4 to wait", () -> !status(asked).waiting().isEmpty());
-        cluster.others("n4").forEach(node -> node(cluster, node).hangApplier(70L * SECOND * 1_000));
+        cluster.others("n4").forEach(node -> Hang.applier(cluster.node(node), 70L * SECOND * 1_000));
         Change change = replica(asked).addLearner(NodeId.of("n4"), true);
         cluster.runFor(69 * SECOND);
         assertThat(await(change.result().toCompletableFuture())).isInstanceOf(Change.Result.Done.class);
@@ -235,7 +239,7 @@ class StoredStateTest {
         String asked = leader();
         cluster.join("n4");
         until("n4 to wait", () -> !status(asked).waiting().isEmpty());
-        node(cluster, hung).hangApplier(3_600L * SECOND * 1_000);
+        Hang.applier(cluster.node(hung), 3_600L * SECOND * 1_000);
         replica(asked).addLearner(NodeId.of("n4"), false);
         assertThat(cluster.runUntil(() -> status("n4").applied() > 50, 30 * SECOND))
                 .isTrue();
@@ -266,7 +270,7 @@ class StoredStateTest {
         long began = cluster.nowMillis();
         List<Operation> meanwhile = new ArrayList<>();
         cluster.at(began + 5 * SECOND, () -> meanwhile.add(cluster.propose(slow, "meanwhile")));
-        StateCheck check = admin(cluster, leader()).check();
+        StateCheck check = SimOperator.at(cluster, leader()).check();
         assertThat(cluster.nowMillis() - began).isGreaterThanOrEqualTo(30 * SECOND);
         assertThat(meanwhile).singleElement().matches(Operation::isDecided);
         assertThat(check.isComplete() && check.isEqual()).as(check::toString).isTrue();
@@ -289,7 +293,7 @@ class StoredStateTest {
             });
         }
 
-        StateCheck check = admin(cluster, leader).check();
+        StateCheck check = SimOperator.at(cluster, leader).check();
 
         assertThat(cluster.nowMillis() - began).isLessThan(15 * SECOND);
         assertThat(check.digests()).containsEntry(NodeId.of(down), "");
@@ -299,8 +303,8 @@ class StoredStateTest {
     @Test
     void aCheckFindsADatabaseThatDiffers() throws IOException {
         write(10);
-        node(cluster, cluster.others(leader()).get(0)).saveOtherwise();
-        StateCheck check = admin(cluster, leader()).check();
+        cluster.node(cluster.others(leader()).get(0)).saveOtherwise();
+        StateCheck check = SimOperator.at(cluster, leader()).check();
         assertThat(check.isComplete()).isTrue();
         assertThat(check.isEqual()).isFalse();
     }
@@ -309,26 +313,26 @@ class StoredStateTest {
     void aCheckNamesADamagedDatabaseEvenIfAllAreDamagedAlike() throws IOException {
         write(10);
         String damaged = cluster.others(leader()).get(0);
-        node(cluster, damaged).damageIndex();
-        StateCheck check = admin(cluster, leader()).check();
+        cluster.node(damaged).disk.hasDamagedIndex = true;
+        StateCheck check = SimOperator.at(cluster, leader()).check();
         assertThat(check.digests()).containsEntry(NodeId.of(damaged), "damaged");
         assertThat(status(damaged).health().detail()).contains("is damaged", "an index lacks a row", "replace it");
         assertThat(status(leader()).health().detail()).startsWith(damaged + " has found damage");
-        cluster.names().forEach(node -> node(cluster, node).damageIndex());
-        assertThat(admin(cluster, leader()).check().isEqual()).isFalse();
+        cluster.names().forEach(node -> cluster.node(node).disk.hasDamagedIndex = true);
+        assertThat(SimOperator.at(cluster, leader()).check().isEqual()).isFalse();
     }
 
     @Test
     void aMemberThatCatchesUpCommitsAsOftenAsTheOthers() {
         write(10);
-        Node late = node(cluster, cluster.others(leader()).get(0));
+        SimNode late = cluster.node(cluster.others(leader()).get(0));
         late.crash();
         write(LONGEST_LOG - 30);
-        int before = late.commitsUntilFailure();
-        long missed = status(leader()).applied() - late.committed();
+        int before = late.disk.commitsUntilFailure;
+        long missed = status(leader()).applied() - late.disk.committed();
         late.start();
         until("agreement", cluster::converged);
-        assertThat(before - late.commitsUntilFailure()).isGreaterThanOrEqualTo((int) (missed / POLICY.entries()));
+        assertThat(before - late.disk.commitsUntilFailure).isGreaterThanOrEqualTo((int) (missed / POLICY.entries()));
     }
 
     @Test
@@ -350,7 +354,7 @@ class StoredStateTest {
         String node = leader();
         slowDownExports(node, 5);
         List<String> notes = new ArrayList<>();
-        admin(cluster, node)
+        SimOperator.at(cluster, node)
                 .backup(
                         new AdminRequest.Backup(false),
                         directory.resolve("backup"),
@@ -366,16 +370,16 @@ class StoredStateTest {
     void aFailedCommitDegradesTheReplicaAndKeepsItsLog() {
         write(30);
         cluster.runFor(2 * SECOND);
-        Node node = node(cluster, cluster.others(leader()).get(0));
-        long committed = node.committed();
-        node.failCommitAfter(0);
+        SimNode node = cluster.node(cluster.others(leader()).get(0));
+        long committed = node.disk.committed();
+        node.disk.failCommitAfter(0);
         write(3);
-        until("the failure", () -> status(node.id().text()).health().detail().contains("no space left"));
-        assertThat(status(node.id().text()).health().detail()).contains("quorate.state.directory");
+        until("the failure", () -> status(node.id.text()).health().detail().contains("no space left"));
+        assertThat(status(node.id.text()).health().detail()).contains("quorate.state.directory");
         write(2 * LONGEST_LOG);
-        assertThat(node.committed())
+        assertThat(node.disk.committed())
                 .isEqualTo(committed)
-                .isGreaterThanOrEqualTo(node.disk().base().index());
+                .isGreaterThanOrEqualTo(node.disk.base().index());
         node.crash();
         node.start();
         until("agreement", cluster::converged);
@@ -385,25 +389,25 @@ class StoredStateTest {
     void noCommitFollowsAFailedOne() {
         write(30);
         cluster.runFor(2 * SECOND);
-        Node node = node(cluster, cluster.others(leader()).get(0));
-        long committed = node.committed();
+        SimNode node = cluster.node(cluster.others(leader()).get(0));
+        long committed = node.disk.committed();
         write(3);
         cluster.runFor(100);
-        node.failCommitAfter(0);
-        node.hangApplier(2 * SECOND * 1_000L);
+        node.disk.failCommitAfter(0);
+        Hang.applier(node, 2 * SECOND * 1_000L);
         cluster.runFor(SECOND + 500); // Now a commit waits for the applier, and the snapshot comes after it.
-        CompletableFuture<Long> snapshot = cluster.snapshot(node.id().text()).toCompletableFuture();
+        CompletableFuture<Long> snapshot = cluster.snapshot(node.id.text()).toCompletableFuture();
         cluster.runFor(5 * SECOND);
         assertThat(snapshot).isCompletedExceptionally();
-        assertThat(node.committed()).isEqualTo(committed);
+        assertThat(node.disk.committed()).isEqualTo(committed);
     }
 
     @Test
     void aFetchedSnapshotStaysUntilItsCommit() {
-        Node node = node(cluster, leaveBehind());
-        node.failCommitAfter(1); // The first one marks the content as incomplete.
+        SimNode node = cluster.node(leaveBehind());
+        node.disk.failCommitAfter(1); // The first one marks the content as incomplete.
         node.start();
-        until("the failure", () -> status(node.id().text()).health().detail().contains("no space left"));
+        until("the failure", () -> status(node.id.text()).health().detail().contains("no space left"));
         cluster.runFor(70 * SECOND);
         node.crash();
         node.start();
@@ -423,13 +427,13 @@ class StoredStateTest {
     }
 
     private void slowDownExports(String node, long seconds) {
-        node(cluster, node).hangSnapshots(seconds * SECOND * 1_000);
+        Hang.snapshots(cluster.node(node), seconds * SECOND * 1_000);
     }
 
     private void assertNoSnapshotWasEverWritten() {
         cluster.names()
                 .forEach(node ->
-                        assertThat(node(cluster, node).snapshotChanges()).isZero());
+                        assertThat(cluster.node(node).disk.snapshots.changes()).isZero());
     }
 
     private void write(int count) {
@@ -446,7 +450,7 @@ class StoredStateTest {
     }
 
     private void until(String what, BooleanSupplier done) {
-        SimInternals.await(cluster, () -> what, done, 60 * SECOND);
+        cluster.await(() -> what, done, 60 * SECOND);
     }
 
     private <T> T await(CompletableFuture<T> future) {

@@ -15,11 +15,11 @@ import io.quorate.coordination.Coordination;
 import io.quorate.coordination.Lease;
 import io.quorate.system.sim.Protocols;
 import io.quorate.testkit.internal.engine.SlowTask;
+import io.quorate.testkit.internal.life.UserProcess;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
-import io.quorate.testkit.sim.SimInternals;
-import io.quorate.testkit.sim.SimInternals.World;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.SimWorld;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -100,7 +100,7 @@ final class Market implements AutoCloseable {
     /** The number of commands that have overtaken a timer, and the longest time until an answer. */
     record Trading(int overtaking, long slowestMillis) {}
 
-    final World world;
+    final SimWorld world;
     final SimCluster sim;
     private final StateMachine<Book> machine;
     private long processes;
@@ -111,17 +111,16 @@ final class Market implements AutoCloseable {
 
     Market(Protocols protocol, StateMachine<Book> machine, int roundTripMillis) {
         this.machine = machine;
-        world = World.of(
+        world = SimWorld.of(
                 SimSetup.of(protocol.factory(), SimSetup.SEED_WITHOUT_SUBSCRIBERS)
                         .withNodes(3)
                         .withDeadline(500),
                 machine);
-        world.slowTasks(true);
-        sim = world.start();
+        world.hasSlowTasks = true;
+        sim = new SimCluster(world);
         sim.names().forEach(node -> sim.time().setCalendar(node, 0));
-        sim.names().forEach(node -> world.roundTrip(NodeId.of(node), roundTripMillis));
-        SimInternals.await(
-                sim, () -> "all nodes serve", () -> sim.names().stream().allMatch(this::serves), 30_000);
+        sim.names().forEach(node -> world.network.roundTrip(NodeId.of(node), roundTripMillis));
+        sim.await(() -> "all nodes serve", () -> sim.names().stream().allMatch(this::serves), 30_000);
         sim.runFor(1_000);
     }
 
@@ -157,8 +156,8 @@ final class Market implements AutoCloseable {
     List<Client<Book>> clients() {
         List<Client<Book>> all = new ArrayList<>(replicas());
         for (String node : sim.names()) {
-            SimClient<Book> remote = SimInternals.client(sim, machine, List.of(node), 500);
-            SimInternals.await(sim, () -> "a connection", () -> remote.node().isPresent(), 5_000);
+            SimClient<Book> remote = new SimClient<>(sim, machine, List.of(node), 500);
+            sim.await(() -> "a connection", () -> remote.node().isPresent(), 5_000);
             all.add(remote.client());
         }
         return all;
@@ -169,7 +168,7 @@ final class Market implements AutoCloseable {
     }
 
     CompletableFuture<Lease> lock(String node, int millis) {
-        Coordination locks = Coordination.of(SimInternals.inProcess(replica(node), sim, () -> ++processes));
+        Coordination locks = Coordination.of(UserProcess.offeredBy(replica(node), sim, () -> ++processes, () -> true));
         return locks.lock("job " + processes).request(Duration.ofMillis(millis));
     }
 
@@ -216,7 +215,7 @@ final class Market implements AutoCloseable {
     }
 
     <T> T await(CompletableFuture<T> future) {
-        SimInternals.await(sim, () -> "an answer", future::isDone, 60_000);
+        sim.await(() -> "an answer", future::isDone, 60_000);
         return future.join();
     }
 

@@ -9,11 +9,11 @@ import io.quorate.api.Metric;
 import io.quorate.api.Outcome;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.coordination.Lease;
+import io.quorate.system.sim.Hang;
 import io.quorate.system.sim.Protocols;
 import io.quorate.system.sim.time.Market.Book;
 import io.quorate.system.sim.time.Market.Plan;
 import io.quorate.system.sim.time.Market.Trading;
-import io.quorate.testkit.sim.SimInternals;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -228,7 +228,7 @@ class TimerOrderTest {
     void aLeaderWhoseStateMachineHangsHoldsCommandsOnlyASecond(Protocols protocol) {
         market = new Market(protocol);
         market.plan(Plan.wave(10, 0));
-        SimInternals.node(market.sim, market.leader()).hangApplier(20_000_000);
+        Hang.applier(market.sim.node(market.leader()), 20_000_000);
         assertThat(market.trade(List.of(market.replica(market.follower())), 3_000)
                         .slowestMillis())
                 .isBetween(900L, 1_200L);
@@ -245,7 +245,7 @@ class TimerOrderTest {
         market.sim.names().forEach(market.sim::restart);
         market.sim.runUntil(() -> market.sim.leader().isPresent(), 20_000);
         String hung = market.leader();
-        SimInternals.node(market.sim, hung).hangApplier(600_000_000);
+        Hang.applier(market.sim.node(hung), 600_000_000);
         Client<Book> follower = market.replica(market.follower());
         assertThat(market.await(follower.propose(new Market.Trade()))).isInstanceOf(Outcome.Decided.class);
     }
@@ -255,7 +255,7 @@ class TimerOrderTest {
     @EnumSource
     void aDegradedLeaderHoldsNoCommand(Protocols protocol) {
         market = new Market(protocol, Market.MACHINE.command(5, Break.class), 0);
-        market.world.expectDegraded();
+        market.world.expectsDegraded = true;
         market.plan(Plan.wave(10, 0));
         String leader = market.leader();
         Client<Book> follower = market.replica(market.follower());

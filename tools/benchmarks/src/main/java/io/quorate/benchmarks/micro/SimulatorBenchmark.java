@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.cluster.Quorates;
-import io.quorate.testkit.sim.SimReport;
+import io.quorate.testkit.internal.search.SimReport;
+import io.quorate.testkit.internal.search.Simulation;
 import io.quorate.testkit.sim.SimSetup;
-import io.quorate.testkit.sim.Simulation;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

@@ -15,7 +15,7 @@ import io.quorate.spi.wire.WireInput;
 import io.quorate.spi.wire.WireOutput;
 import io.quorate.system.compatibility.data.formats.StoreSamples.Add;
 import io.quorate.system.compatibility.data.formats.StoreSamples.Append;
-import io.quorate.testkit.internal.fake.FakeStore;
+import io.quorate.testsupport.fake.FakeStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

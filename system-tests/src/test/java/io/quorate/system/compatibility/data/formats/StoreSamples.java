@@ -11,7 +11,7 @@ import io.quorate.internal.state.Committer;
 import io.quorate.internal.state.StorePosition;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Mark;
-import io.quorate.testkit.internal.fake.FakeStore;
+import io.quorate.testsupport.fake.FakeStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

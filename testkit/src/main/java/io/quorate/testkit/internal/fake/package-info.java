@@ -1,2 +1,0 @@
-/** Stand-ins for a network and a database, which the tests of several modules share. */
-package io.quorate.testkit.internal.fake;
