@@ -17,7 +17,8 @@
   <dependencies>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-runtime</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-client</artifactId></dependency>
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId></dependency>
+    <!-- As a transitive dependency, JUnit would make Surefire skip a project's JUnit 4 and TestNG tests. -->
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>

@@ -9,9 +9,7 @@ repositories {
 dependencies {
     implementation(platform("io.quorate:quorate-bom:0.10.0"))
     implementation("io.quorate:quorate-starter")
-    testImplementation("io.quorate:quorate-testkit") {
-        exclude(group = "org.junit.jupiter") // Keeps your own JUnit version.
-    }
+    testImplementation("io.quorate:quorate-testkit")
 }
 // @end region=quorate
 
@@ -27,7 +25,7 @@ dependencies {
 }
 
 layout.buildDirectory = file("target")
-sourceSets.test { java.srcDir("../junit/src/test/java").exclude("**/JUnit*Test.java") }
+sourceSets.test { java.srcDir("../junit/src/test/java").exclude("**/JUnit*Test.java", "**/TestNgTest.java") }
 
 tasks.test {
     useJUnitPlatform()

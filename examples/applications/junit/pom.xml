@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- The testkit in projects with JUnit 4, 5 and 6. The build fails if a project runs no test. -->
+  <!-- The testkit in projects with JUnit 4, 5 and 6, and with TestNG. The build fails if a project runs no test. -->
   <groupId>io.quorate.applications</groupId>
   <artifactId>junit</artifactId>
   <version>1</version>
@@ -12,6 +12,7 @@
     <module>junit-4</module>
     <module>junit-5</module>
     <module>junit-6</module>
+    <module>testng</module>
   </modules>
 
   <properties>
@@ -39,7 +40,7 @@
         <configuration><testIncludes><include>**/Counter.java</include><include>**/${test.class}.java</include></testIncludes></configuration>
       </plugin>
       <plugin>
-        <!-- This version chooses either JUnit 4 or the JUnit Platform, by the jars on the class path. -->
+        <!-- This version chooses only one of JUnit 4, TestNG and the JUnit Platform, by the jars on the class path. -->
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>

@@ -3,7 +3,7 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>io.quorate.applications</groupId><artifactId>junit</artifactId><version>1</version></parent>
-  <!-- A project with JUnit 4, and the exclusion of docs/testing.md. -->
+  <!-- A project with JUnit 4. -->
   <artifactId>junit-4</artifactId>
 
   <properties><test.class>JUnit4Test</test.class></properties>
@@ -16,9 +16,6 @@
       <artifactId>quorate-testkit</artifactId>
       <version>0.10.0</version>
       <scope>test</scope>
-      <exclusions>
-        <exclusion><groupId>org.junit.jupiter</groupId><artifactId>*</artifactId></exclusion>
-      </exclusions>
     </dependency>
     <!-- @end region=testkit -->
   </dependencies>

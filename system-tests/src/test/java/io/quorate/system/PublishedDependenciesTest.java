@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Lists the libraries that the published artifacts add to an application's build. A new library can change that build's
- * versions or tests, and removing one breaks the builds that rely on it.
+ * versions or tests, and removing one breaks the builds that rely on it. No test framework may be among them, because
+ * Surefire then skips the tests that were written for another one.
  */
 class PublishedDependenciesTest {
     private static String libraries(Pom module) {
@@ -42,7 +43,7 @@ class PublishedDependenciesTest {
                         "quorate-spring-boot-starter: spring-boot-autoconfigure",
                         "quorate-store-rocksdb: rocksdbjni slf4j-api",
                         "quorate-store-sqlite: slf4j-api sqlite-jdbc",
-                        "quorate-testkit: archunit assertj-core junit-jupiter",
+                        "quorate-testkit: archunit assertj-core",
                         "quorate-transport-grpc: grpc-api grpc-netty-shaded grpc-util",
                         "quorate-transport-tcp: netty-handler netty-transport-classes-epoll netty-transport-native-epoll");
     }

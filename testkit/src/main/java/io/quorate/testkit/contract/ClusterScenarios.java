@@ -19,11 +19,12 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.provider.ArgumentsProvider;
 
 /**
  * The common part of tests with whole replicas in the simulator: a cluster, its clients, and a limit in virtual time.
  */
-abstract class ClusterScenarios {
+abstract class ClusterScenarios implements ArgumentsProvider {
     /** The longest time to wait, in virtual milliseconds. */
     static final int PATIENCE = 60_000;
 

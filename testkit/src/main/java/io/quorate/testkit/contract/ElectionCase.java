@@ -12,11 +12,12 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.Extension;
 
 /** The common part of election tests: clusters with a leader, broken links, and the state of the working leader. */
 @ExtendWith(ClauseFailure.class)
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-abstract class ElectionCase {
+abstract class ElectionCase implements Extension {
     private static final int CLUSTERS = Integer.getInteger("contract.seeds", 60);
 
     private record Shape(int size, Quorums quorums) {}

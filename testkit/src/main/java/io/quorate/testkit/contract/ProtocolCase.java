@@ -11,11 +11,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.Extension;
 
 /** The common part of protocol tests: clusters of cores, and methods that wait. */
 @ExtendWith(ClauseFailure.class)
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-abstract class ProtocolCase {
+abstract class ProtocolCase implements Extension {
     /** Long enough for any election: 20 s. */
     static final int PATIENCE = 2_000;
 

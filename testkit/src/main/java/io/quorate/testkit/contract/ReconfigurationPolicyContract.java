@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.Extension;
 
 /**
  * Tests every {@link ReconfigurationPolicy}. A policy never plans a change that the protocol cannot do. It is a pure
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(ClauseFailure.class)
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-public abstract class ReconfigurationPolicyContract {
+public abstract class ReconfigurationPolicyContract implements Extension {
     private static final String PROTOCOL = "one";
     private static final Plan IN_PLACE = new Plan.InPlace();
     private static final int FEWEST_WORDS = 4;

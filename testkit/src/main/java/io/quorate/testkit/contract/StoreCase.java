@@ -13,12 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The common part of the tests of {@link StoreContract}: the store, its files, and other processes that use them. */
 @ExtendWith(ClauseFailure.class)
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-abstract class StoreCase<S> {
+abstract class StoreCase<S> implements Extension {
     @TempDir
     Path root;
 

@@ -33,13 +33,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The common part of transport tests: nodes that are closed after each test, and methods that wait. */
 @ExtendWith(ClauseFailure.class)
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-abstract class TransportCase {
+abstract class TransportCase implements Extension {
     /** The first node of each test. */
     protected static final NodeId N1 = NodeId.of("n1");
     /** The second node. */
