@@ -84,7 +84,7 @@ final class ChainedUpdates implements AutoCloseable {
 
     void awaitProgress() {
         long goal = acknowledged + 30;
-        await().atMost(Connection.PATIENCE).until(() -> acknowledged >= goal || writer.isDone());
+        await().atMost(Connection.TIMEOUT).until(() -> acknowledged >= goal || writer.isDone());
         assertThat(writer).isNotDone();
         assertThat(watcher).isNotDone();
     }
@@ -92,8 +92,8 @@ final class ChainedUpdates implements AutoCloseable {
     /** Stops, and returns the number of updates. */
     long assertEachEventCameOnceAndInOrder() {
         isOver = true;
-        assertThat(writer).succeedsWithin(Connection.PATIENCE);
-        await().atMost(Connection.PATIENCE).until(() -> events.contains(acknowledged));
+        assertThat(writer).succeedsWithin(Connection.TIMEOUT);
+        await().atMost(Connection.TIMEOUT).until(() -> events.contains(acknowledged));
         assertThat(List.copyOf(events))
                 .isEqualTo(LongStream.rangeClosed(1, acknowledged).boxed().toList());
         return acknowledged;

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A client of one node, or of one member of a real etcd. */
 final class Connection implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     final ManagedChannel channel;
     final KVGrpc.KVBlockingStub kv;
@@ -43,7 +43,7 @@ final class Connection implements AutoCloseable {
     }
 
     Connection awaitService() {
-        await().atMost(PATIENCE).ignoreExceptions().until(() -> {
+        await().atMost(TIMEOUT).ignoreExceptions().until(() -> {
             channel.resetConnectBackoff();
             return revision() > 0;
         });

@@ -60,7 +60,7 @@ class EtcdctlTest {
         programs.start("first", "exec etcdctl elect boss anna");
         programs.awaitOutput("first", "anna");
         programs.start("second", "exec etcdctl elect boss bob");
-        await().atMost(Connection.PATIENCE)
+        await().atMost(Connection.TIMEOUT)
                 .until(() -> programs.run("etcdctl get --prefix boss").contains("bob"));
         assertThat(programs.output("second")).isEmpty();
         programs.stop("first");
@@ -81,7 +81,7 @@ class EtcdctlTest {
             programs.kill("n2");
             programs.kill("n3");
             assertThat(watcher.end)
-                    .succeedsWithin(Connection.PATIENCE)
+                    .succeedsWithin(Connection.TIMEOUT)
                     .asString()
                     .contains("cannot serve");
 

@@ -60,7 +60,7 @@ class KubernetesTest {
     /** The controller manager creates the pods, and the scheduler finds no machine for them. */
     private void awaitPods(int count) {
         await().pollInterval(Duration.ofSeconds(1))
-                .atMost(Connection.PATIENCE)
+                .atMost(Connection.TIMEOUT)
                 .untilAsserted(() -> assertThat(programs.run("kubectl get pods -o jsonpath={..reason}")
                                 .split(" "))
                         .hasSize(count)
@@ -75,7 +75,7 @@ class KubernetesTest {
 
     private void replaceAMember() {
         programs.launchNode(4);
-        await().atMost(Connection.PATIENCE)
+        await().atMost(Connection.TIMEOUT)
                 .until(() -> programs.run(ADMIN + "1 status").contains("waits to join"));
         programs.run(ADMIN + "1 reconfigure --add n4 --remove n3 --retain");
         new Connection(Programs.EXAMPLE_PORTS + 4).awaitService().close();

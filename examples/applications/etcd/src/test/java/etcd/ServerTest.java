@@ -159,7 +159,7 @@ class ServerTest {
         client.kv.put(put("b", "x").build());
 
         stalled.forEach(call -> call.cancel("the client has left", null));
-        await().atMost(Connection.PATIENCE)
+        await().atMost(Connection.TIMEOUT)
                 .ignoreExceptions()
                 .until(() -> client.kv.range(get("a/").build()).getKvsCount() == 50);
     }
@@ -178,7 +178,7 @@ class ServerTest {
                 new Metadata());
         call.sendMessage(get("a/").build());
         call.halfClose();
-        assertThat(answered).succeedsWithin(Connection.PATIENCE);
+        assertThat(answered).succeedsWithin(Connection.TIMEOUT);
         return call;
     }
 

@@ -48,22 +48,22 @@ class FailedTakeOverTest {
 
         List<String> others = new ArrayList<>(cluster.names());
         others.remove(leader);
-        String heir = others.remove((int) random.below(others.size()));
+        String successor = others.remove((int) random.below(others.size()));
 
         boolean hangs = random.chance(0.3);
-        cluster.autoPersist(heir, !hangs);
-        cluster.changes().transferLeadership(leader, heir);
+        cluster.autoPersist(successor, !hangs);
+        cluster.changes().transferLeadership(leader, successor);
         cluster.deliverAll(kind(TakeOver.class));
         List<String> followers = new ArrayList<>(others);
         for (String other : others) {
             if (!hangs && random.chance(0.4)) {
-                cluster.deliverAll(kind(Prepare.class, heir, other));
+                cluster.deliverAll(kind(Prepare.class, successor, other));
                 followers.remove(other);
             }
         }
         cluster.drop(kind(Prepare.class));
         if (!hangs) {
-            cluster.crash(heir);
+            cluster.crash(successor);
         }
         int alive = 1 + others.size();
         for (String other : others) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** A voter that opens an epoch late, with a snapshot of entries from a ballot that it does not know. */
 class LateVoterTest {
     private static final SnapshotPolicy TAKEN_OFTEN = new SnapshotPolicy(10, 1 << 20, 1, 0, 1 << 30, 12, 1 << 30);
-    private static final int PATIENCE = 20_000;
+    private static final int TIMEOUT = 20_000;
 
     private final ScriptedElections elections = new ScriptedElections();
     private final SimCluster cluster =
@@ -94,7 +94,7 @@ class LateVoterTest {
     }
 
     private void await(BooleanSupplier event) {
-        assertThat(cluster.runUntil(event, PATIENCE)).isTrue();
+        assertThat(cluster.runUntil(event, TIMEOUT)).isTrue();
     }
 
     /** Disconnects all nodes that share no group. */

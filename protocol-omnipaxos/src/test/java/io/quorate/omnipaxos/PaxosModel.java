@@ -137,8 +137,8 @@ record PaxosModel(Rules rules, SortedMap<NodeId, Node> nodes, SortedMap<Ballot, 
         }
 
         Sent accepted(NodeId id, long last) {
-            long most = Math.max(last, accepted.getOrDefault(id, 0L));
-            return new Sent(promises, log, begin, with(accepted, id, most));
+            long max = Math.max(last, accepted.getOrDefault(id, 0L));
+            return new Sent(promises, log, begin, with(accepted, id, max));
         }
 
         /** Returns the entries that an accept quorum has accepted. */

@@ -163,9 +163,9 @@ final class RandomFaults {
     private void takeSnapshot(String node) {
         Status status = cluster.core(node).status();
         long base = cluster.snapshots().base(node).index();
-        long most = Math.min(Math.min(status.decided(), status.durable()), beforeTheStopSign(node));
-        if (most > base) {
-            cluster.snapshots().take(node, random.chance(0.5) ? most : random.between(base + 1, most));
+        long max = Math.min(Math.min(status.decided(), status.durable()), beforeTheStopSign(node));
+        if (max > base) {
+            cluster.snapshots().take(node, random.chance(0.5) ? max : random.between(base + 1, max));
         }
     }
 

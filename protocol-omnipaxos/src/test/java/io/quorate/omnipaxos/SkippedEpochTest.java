@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** A node that misses a whole epoch and hears only of the one after it. */
 class SkippedEpochTest {
-    private static final int PATIENCE = 20_000;
+    private static final int TIMEOUT = 20_000;
 
     private final ScriptedElections elections = new ScriptedElections();
     private final SimCluster cluster =
@@ -79,6 +79,6 @@ class SkippedEpochTest {
     }
 
     private void await(BooleanSupplier event) {
-        assertThat(cluster.runUntil(event, PATIENCE)).as(cluster::statuses).isTrue();
+        assertThat(cluster.runUntil(event, TIMEOUT)).as(cluster::statuses).isTrue();
     }
 }

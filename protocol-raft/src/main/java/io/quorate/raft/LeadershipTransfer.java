@@ -11,9 +11,9 @@ final class LeadershipTransfer {
     private final long deadline;
     private long tellAt;
 
-    LeadershipTransfer(NodeId to, long now, int patience) {
+    LeadershipTransfer(NodeId to, long now, int timeout) {
         this.to = to;
-        this.deadline = now + patience;
+        this.deadline = now + timeout;
         this.tellAt = now;
     }
 

@@ -60,7 +60,7 @@ abstract class RaftRole {
         return Admission.NOT_LEADER;
     }
 
-    Admission reconfigure(Configuration wish) {
+    Admission reconfigure(Configuration requested) {
         return Admission.NOT_LEADER;
     }
 

@@ -20,21 +20,22 @@ final class Steps {
      * Returns the next configuration on the way to the wanted one.
      *
      * @param now the newest configuration
-     * @param wish the wanted configuration
+     * @param requested the wanted configuration
      * @return the content of the next entry, except for its id; empty if the change is impossible within an epoch
      */
-    static Optional<Configuration> next(Configuration now, Configuration wish) {
-        if (!possible(now, wish)) {
+    static Optional<Configuration> next(Configuration now, Configuration requested) {
+        if (!possible(now, requested)) {
             return Optional.empty();
         }
-        if (same(now.voters(), wish.voters()) && same(now.leaving(), wish.leaving())) {
-            return Optional.of(wish);
+        if (same(now.voters(), requested.voters()) && same(now.leaving(), requested.leaving())) {
+            return Optional.of(requested);
         }
-        if (wish.isJoint()) {
+        if (requested.isJoint()) {
             return Optional.empty();
         }
-        boolean ends = now.isJoint() && (same(now.voters(), wish.voters()) || same(now.leaving(), wish.voters()));
-        return ends ? Optional.of(single(now, wish)) : joint(now, wish);
+        boolean ends =
+                now.isJoint() && (same(now.voters(), requested.voters()) || same(now.leaving(), requested.voters()));
+        return ends ? Optional.of(single(now, requested)) : joint(now, requested);
     }
 
     /** Returns the configuration after a joint one. It has the new voters only. */
@@ -53,13 +54,13 @@ final class Steps {
      * Checks the members. Their incarnations and addresses must be known and distinct. A voter may not return as
      * another incarnation in one step.
      */
-    private static boolean possible(Configuration now, Configuration wish) {
-        return wish.epoch() == now.epoch()
-                && wish.protocol().equals(now.protocol())
-                && byMajority(wish)
-                && distinct(wish.members())
+    private static boolean possible(Configuration now, Configuration requested) {
+        return requested.epoch() == now.epoch()
+                && requested.protocol().equals(now.protocol())
+                && byMajority(requested)
+                && distinct(requested.members())
                 && voters(now)
-                        .allMatch(voter -> wish.members().stream()
+                        .allMatch(voter -> requested.members().stream()
                                 .filter(member -> member.id().equals(voter.id()))
                                 .allMatch(member -> member.incarnation().equals(voter.incarnation())));
     }
@@ -75,25 +76,26 @@ final class Steps {
     }
 
     /** Returns a configuration with one set of voters. Removed voters become learners if {@code retain} is set. */
-    private static Configuration single(Configuration now, Configuration wish) {
-        return with(wish, List.of(), wish.learners(), gone(voters(now), wish.voters()));
+    private static Configuration single(Configuration now, Configuration requested) {
+        return with(requested, List.of(), requested.learners(), gone(voters(now), requested.voters()));
     }
 
     /**
      * Returns the joint configuration of the newer set of voters and the wanted one. A voter that shall become a
      * learner is not in the list of learners yet. Instead, {@code retain} is set, which applies to all removed voters.
      */
-    private static Optional<Configuration> joint(Configuration now, Configuration wish) {
-        List<Member> leavers = gone(now.voters().stream(), wish.voters());
-        List<Member> learners = new ArrayList<>(wish.learners());
+    private static Optional<Configuration> joint(Configuration now, Configuration requested) {
+        List<Member> leavers = gone(now.voters().stream(), requested.voters());
+        List<Member> learners = new ArrayList<>(requested.learners());
         learners.removeIf(learner -> has(leavers, learner));
-        int kept = wish.learners().size() - learners.size();
+        int kept = requested.learners().size() - learners.size();
         if (kept != 0 && kept != leavers.size()) {
             return Optional.empty();
         }
-        List<Member> gone = gone(now.leaving().stream().filter(member -> !has(now.voters(), member)), wish.voters());
-        Configuration joint = with(wish, now.voters(), learners, gone);
-        return Optional.of(joint.retaining(wish.retain() || kept > 0));
+        List<Member> gone =
+                gone(now.leaving().stream().filter(member -> !has(now.voters(), member)), requested.voters());
+        Configuration joint = with(requested, now.voters(), learners, gone);
+        return Optional.of(joint.retaining(requested.retain() || kept > 0));
     }
 
     private static List<Member> gone(Stream<Member> before, List<Member> after) {
@@ -101,12 +103,14 @@ final class Steps {
     }
 
     private static Configuration with(
-            Configuration wish, List<Member> leaving, List<Member> learners, List<Member> gone) {
+            Configuration requested, List<Member> leaving, List<Member> learners, List<Member> gone) {
         TreeSet<Member> all = new TreeSet<>(learners);
-        if (wish.retain()) {
+        if (requested.retain()) {
             all.addAll(gone);
         }
-        return wish.withMembers(wish.voters(), List.copyOf(all), wish.quorums()).joint(leaving);
+        return requested
+                .withMembers(requested.voters(), List.copyOf(all), requested.quorums())
+                .joint(leaving);
     }
 
     private static boolean has(List<Member> members, Member wanted) {

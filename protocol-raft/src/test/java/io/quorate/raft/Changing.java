@@ -30,8 +30,8 @@ abstract class Changing {
         assertThat(three.decided("n1")).isEqualTo(three.configuration("n1").id());
     }
 
-    void accepted(String leader, UnaryOperator<Configuration> wish) {
-        assertThat(three.reconfigure(leader, wish)).isEqualTo(Admission.ACCEPTED);
+    void accepted(String leader, UnaryOperator<Configuration> request) {
+        assertThat(three.reconfigure(leader, request)).isEqualTo(Admission.ACCEPTED);
     }
 
     /** Returns the number of configurations in a log. */

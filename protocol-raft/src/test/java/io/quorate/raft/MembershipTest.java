@@ -336,24 +336,24 @@ class MembershipTest extends Changing {
         RaftCluster lagging = RaftCluster.of(3, near, 1);
         lagging.elect("n1");
         lagging.join("n4", "n5");
-        UnaryOperator<Configuration> wish = now -> now.withVoters("n1", "n2", "n3", "n4");
-        assertThat(lagging.reconfigure("n1", wish)).isEqualTo(Admission.LAGGING);
+        UnaryOperator<Configuration> request = now -> now.withVoters("n1", "n2", "n3", "n4");
+        assertThat(lagging.reconfigure("n1", request)).isEqualTo(Admission.LAGGING);
         lagging.cores.cut("n1", "n4");
         assertThat(lagging.reconfigure("n1", now -> now.withLearners("n4", "n5")))
                 .isEqualTo(Admission.ACCEPTED);
         lagging.cores.deliverAll();
-        assertThat(lagging.reconfigure("n1", wish)).isEqualTo(Admission.LAGGING);
+        assertThat(lagging.reconfigure("n1", request)).isEqualTo(Admission.LAGGING);
         lagging.cores.heal();
         lagging.cores.run(2 * E);
         lagging.cores.isolate("n4");
         lagging.cores.propose("n1", "a", "b", "c");
         lagging.cores.run(2 * H);
-        assertThat(lagging.reconfigure("n1", wish)).isEqualTo(Admission.LAGGING);
+        assertThat(lagging.reconfigure("n1", request)).isEqualTo(Admission.LAGGING);
         lagging.cores.run(2 * E);
         assertThat(lagging.reconfigure("n1", now -> now.withVoters("n4", "n5"))).isEqualTo(Admission.LAGGING);
         lagging.cores.heal();
         lagging.cores.run(2 * E);
-        assertThat(lagging.reconfigure("n1", wish)).isEqualTo(Admission.ACCEPTED);
+        assertThat(lagging.reconfigure("n1", request)).isEqualTo(Admission.ACCEPTED);
     }
 
     @Test

@@ -66,14 +66,14 @@ final class RaftCluster {
     }
 
     /** Requests a configuration that derives from the current one of a node. */
-    Admission reconfigure(String name, UnaryOperator<Configuration> wish) {
-        return cores.changes().reconfigure(name, known(wish.apply(configuration(name))));
+    Admission reconfigure(String name, UnaryOperator<Configuration> request) {
+        return cores.changes().reconfigure(name, known(request.apply(configuration(name))));
     }
 
     /** Completes the members of a request with their incarnations and addresses, as the runtime does. */
-    static Configuration known(Configuration wish) {
-        Configuration known = wish;
-        for (Member member : wish.members()) {
+    static Configuration known(Configuration request) {
+        Configuration known = request;
+        for (Member member : request.members()) {
             known = member.isKnown()
                     ? known
                     : known.withMember(member(member.id().text()));

@@ -288,7 +288,7 @@ final class RaftContractMutantsTest {
                         "RaftLeader",
                         "if (sealed()) {\n            return Admission.SEALED;\n        }\n        return reads.add",
                         "return reads.add"),
-                bug("changes an old configuration", "RaftLeader", "wish.id() != now.id()", "false"),
+                bug("changes an old configuration", "RaftLeader", "requested.id() != now.id()", "false"),
                 bug(
                         "changes twice at once",
                         "RaftLeader",

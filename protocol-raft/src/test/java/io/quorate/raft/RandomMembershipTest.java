@@ -72,7 +72,7 @@ class RandomMembershipTest {
         private final TreeMap<String, Member> living = new TreeMap<>();
         private final TreeSet<String> down = new TreeSet<>();
         private final TreeSet<String> holders = new TreeSet<>();
-        private final List<Configuration> wishes = new ArrayList<>();
+        private final List<Configuration> requests = new ArrayList<>();
         private final List<String> names = new ArrayList<>();
         private int proposals;
         private long reads;
@@ -188,19 +188,19 @@ class RandomMembershipTest {
 
         private void change(String node) {
             Configuration now = cluster.changes().configuration(node);
-            Configuration wish = !wishes.isEmpty() && random.chance(0.1) ? any(wishes) : wish(now);
-            wishes.add(wish);
-            Admission answer = cluster.changes().reconfigure(node, wish);
+            Configuration request = !requests.isEmpty() && random.chance(0.1) ? any(requests) : request(now);
+            requests.add(request);
+            Admission answer = cluster.changes().reconfigure(node, request);
             count(answer.name());
             if (answer == Admission.ACCEPTED
                     && cluster.changes().configuration(node).isJoint()) {
                 count(now.isJoint() ? "joint again" : "joint");
             } else if (answer == Admission.ACCEPTED && now.isJoint()) {
-                count("left by wish");
+                count("left on request");
             }
         }
 
-        private Configuration wish(Configuration now) {
+        private Configuration request(Configuration now) {
             if (random.chance(0.3)) {
                 String[] learners = names.stream()
                         .filter(name -> !now.isVoter(NodeId.of(name)) && random.chance(0.7))
@@ -223,10 +223,10 @@ class RandomMembershipTest {
         /**
          * Completes a request with the current incarnations. Voters keep theirs, because a request cannot change them.
          */
-        private Configuration known(Configuration wish) {
-            Configuration known = wish;
-            for (Member member : wish.members()) {
-                boolean free = !member.isKnown() || !wish.isVoter(member.id());
+        private Configuration known(Configuration request) {
+            Configuration known = request;
+            for (Member member : request.members()) {
+                boolean free = !member.isKnown() || !request.isVoter(member.id());
                 known = free ? known.withMember(living.get(member.id().text())) : known;
             }
             return known;

@@ -18,8 +18,8 @@ class StepsTest {
     private final Configuration three =
             known(Configuration.genesis("raft", CoreCluster.members(3)).withLearners("n4", "n5"));
 
-    private static Configuration step(Configuration now, Configuration wish) {
-        return Steps.next(now, known(wish)).orElseThrow();
+    private static Configuration step(Configuration now, Configuration request) {
+        return Steps.next(now, known(request)).orElseThrow();
     }
 
     private static void assertIs(Configuration found, String voters, String leaving, String learners) {

@@ -28,7 +28,7 @@ import org.junit.platform.launcher.tagexpression.TagExpression;
 class SuitesTest {
     private static final String PASS = "echo '[INFO] Tests run: 3, Failures: 0, Errors: 0, Skipped: 0'";
     private static final String HANG = "exec tail -f \"$0\"";
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
     private Path root;
@@ -157,19 +157,19 @@ class SuitesTest {
 
         assertThat(run.exitCode()).isOne();
         assertThat(run.output()).containsPattern("slow +OUT OF TIME");
-        await().atMost(PATIENCE).until(() -> !isMavenHanging());
+        await().atMost(TIMEOUT).until(() -> !isMavenHanging());
     }
 
     @Test
     void anInterruptedDeepLevelGoesOnWhereItWas() throws IOException, InterruptedException {
         inSlowSuiteMavenRuns(HANG);
         try (Child first = ci("-Pdeep").start(root.resolve(".quorate/output"))) {
-            await().atMost(PATIENCE).until(this::isMavenHanging);
+            await().atMost(TIMEOUT).until(this::isMavenHanging);
             assertThat(ci("unit").run().output()).contains("a suite is still running");
             first.signal("TERM");
             assertThat(first.exitCode()).isNotZero();
             assertThat(first.output()).containsPattern("unit +passed").containsPattern("slow 1/3 +not run");
-            await().atMost(PATIENCE).until(() -> !isMavenHanging());
+            await().atMost(TIMEOUT).until(() -> !isMavenHanging());
         }
 
         inSlowSuiteMavenRuns(PASS);

@@ -26,8 +26,8 @@ class RunningFuture<T> extends CompletableFuture<T> {
     }
 
     /** Runs the cluster until this future is done. Returns false if this takes too long. */
-    boolean runCluster(long mostMillis) {
-        return calls.runUntil(this::isDone, mostMillis);
+    boolean runCluster(long maxMillis) {
+        return calls.runUntil(this::isDone, maxMillis);
     }
 
     IllegalStateException endlessWait() {
@@ -41,7 +41,7 @@ class RunningFuture<T> extends CompletableFuture<T> {
         Optional<TaskThread> task = TaskThread.calling();
         if (task.isPresent()) {
             task.get().waitUntil(this::isDone, endsAtInterrupt);
-        } else if (!runCluster(SimulatedCalls.PATIENCE)) {
+        } else if (!runCluster(SimulatedCalls.TIMEOUT)) {
             throw endlessWait();
         }
     }

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 /** Passes the calls of a test to a simulated cluster. The futures that they return run the cluster while the test waits. */
 final class SimulatedCalls {
     /** The longest time to wait, in virtual milliseconds. Every request of a client ends earlier. */
-    static final long PATIENCE = 30_000;
+    static final long TIMEOUT = 30_000;
 
     private static final long TICK_MILLIS = 10;
 
@@ -64,17 +64,17 @@ final class SimulatedCalls {
     }
 
     /** Runs the cluster until a condition is true. Returns false if this takes too long. */
-    boolean runUntil(BooleanSupplier done, long mostMillis) {
+    boolean runUntil(BooleanSupplier done, long maxMillis) {
         if (processes.isEmpty()) {
-            return guarded(() -> cluster.runUntil(done, mostMillis));
+            return guarded(() -> cluster.runUntil(done, maxMillis));
         }
         processes.forEach(SimulatedProcess::catchUp);
-        return runWithProcesses(done, mostMillis);
+        return runWithProcesses(done, maxMillis);
     }
 
-    private boolean runWithProcesses(BooleanSupplier done, long mostMillis) {
+    private boolean runWithProcesses(BooleanSupplier done, long maxMillis) {
         long begin = cluster.nowMillis();
-        while (!done.getAsBoolean() && cluster.nowMillis() - begin < mostMillis) {
+        while (!done.getAsBoolean() && cluster.nowMillis() - begin < maxMillis) {
             guarded(() -> {
                 cluster.runFor(1);
                 return true;
@@ -96,12 +96,12 @@ final class SimulatedCalls {
      * @param turnMillis the time for the events. The clocks may always move by as much
      * @return the time by which the clocks have moved
      */
-    long leap(long mostMillis, long turnMillis) {
+    long leap(long maxMillis, long turnMillis) {
         long allowed = processes.stream()
-                .mapToLong(SimulatedProcess::mostLeapMillis)
+                .mapToLong(SimulatedProcess::maxLeapMillis)
                 .min()
-                .orElse(mostMillis);
-        long millis = Math.min(mostMillis, Math.max(allowed, turnMillis));
+                .orElse(maxMillis);
+        long millis = Math.min(maxMillis, Math.max(allowed, turnMillis));
         move(millis);
         taskMillis.addAndGet(Math.max(0, millis - turnMillis));
         run(turnMillis);
@@ -116,7 +116,7 @@ final class SimulatedCalls {
 
     /** True if no process has work, and no request may still reach its deadline. */
     boolean areIdle() {
-        open.values().removeIf(began -> cluster.nowMillis() - began >= PATIENCE);
+        open.values().removeIf(began -> cluster.nowMillis() - began >= TIMEOUT);
         return open.isEmpty() && processes.stream().allMatch(SimulatedProcess::isIdle);
     }
 
@@ -145,14 +145,14 @@ final class SimulatedCalls {
 
     /** Runs the cluster until a condition is true. */
     void await(String what, BooleanSupplier done) {
-        if (!runUntil(done, PATIENCE)) {
+        if (!runUntil(done, TIMEOUT)) {
             throw missing(what);
         }
     }
 
     IllegalStateException missing(String what) {
         return new IllegalStateException(
-                "no " + what + " within " + PATIENCE / 1_000 + " seconds of the cluster:" + statuses());
+                "no " + what + " within " + TIMEOUT / 1_000 + " seconds of the cluster:" + statuses());
     }
 
     String statuses() {

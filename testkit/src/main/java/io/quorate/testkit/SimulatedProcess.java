@@ -37,7 +37,7 @@ final class SimulatedProcess<S> implements VirtualProcess<S> {
     private final Queue<Repeated> repeated = new ConcurrentLinkedQueue<>();
     private final List<TaskThread> threads = new CopyOnWriteArrayList<>();
     private final AtomicLong now = new AtomicLong();
-    private final AtomicLong mostLeap = new AtomicLong(Long.MAX_VALUE);
+    private final AtomicLong maxLeap = new AtomicLong(Long.MAX_VALUE);
 
     /** The part of the newest replica, which is closed while its node is stopped. */
     private Client<S> target;
@@ -99,9 +99,9 @@ final class SimulatedProcess<S> implements VirtualProcess<S> {
      * Returns how far the clocks may leap now. They must not outrun a renewal that is under way, or a client that looks for
      * another node. A process that stays cut off no longer slows the test down.
      */
-    long mostLeapMillis() {
-        boolean waits = undecidedSince.isPresent() && millis() - undecidedSince.getAsLong() < SimulatedCalls.PATIENCE;
-        return waits ? 0 : mostLeap.get();
+    long maxLeapMillis() {
+        boolean waits = undecidedSince.isPresent() && millis() - undecidedSince.getAsLong() < SimulatedCalls.TIMEOUT;
+        return waits ? 0 : maxLeap.get();
     }
 
     /** True if the process has no lease, request, timeout or thread that needs its clock. */
@@ -147,8 +147,8 @@ final class SimulatedProcess<S> implements VirtualProcess<S> {
     }
 
     @Override
-    public void limitLeaps(long mostMillis) {
-        mostLeap.accumulateAndGet(mostMillis, Math::min);
+    public void limitLeaps(long maxMillis) {
+        maxLeap.accumulateAndGet(maxMillis, Math::min);
     }
 
     @Override
@@ -174,18 +174,18 @@ final class SimulatedProcess<S> implements VirtualProcess<S> {
     }
 
     @Override
-    public void await(BooleanSupplier done, long mostMillis) {
+    public void await(BooleanSupplier done, long maxMillis) {
         TaskThread.calling()
                 .ifPresentOrElse(
-                        thread -> thread.waitUntil(calls.orAfter(done, mostMillis), false),
-                        () -> runUntil(done, mostMillis));
+                        thread -> thread.waitUntil(calls.orAfter(done, maxMillis), false),
+                        () -> runUntil(done, maxMillis));
     }
 
-    private boolean runUntil(BooleanSupplier done, long mostMillis) {
+    private boolean runUntil(BooleanSupplier done, long maxMillis) {
         boolean before = isAwaited;
         isAwaited = true;
         try {
-            return calls.runUntil(done, mostMillis);
+            return calls.runUntil(done, maxMillis);
         } finally {
             isAwaited = before;
         }
@@ -211,8 +211,8 @@ final class SimulatedProcess<S> implements VirtualProcess<S> {
         }
 
         @Override
-        boolean runCluster(long mostMillis) {
-            return runUntil(this::isDone, mostMillis);
+        boolean runCluster(long maxMillis) {
+            return runUntil(this::isDone, maxMillis);
         }
 
         @Override

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  */
 final class TaskThread extends Thread {
     /** The real time after which the test continues beside a task that computes or reads a socket. */
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long POLL_NANOS = 20_000;
 
@@ -138,7 +138,7 @@ final class TaskThread extends Thread {
         long begin = System.nanoTime();
         while (!runsFreely && isAlive() && awaited.isEmpty() && !waitsAnew(earlierWaits)) {
             LockSupport.parkNanos(POLL_NANOS);
-            runsFreely = System.nanoTime() - begin > PATIENCE_NANOS;
+            runsFreely = System.nanoTime() - begin > TIMEOUT_NANOS;
         }
     }
 

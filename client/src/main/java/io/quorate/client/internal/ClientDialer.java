@@ -43,7 +43,7 @@ public final class ClientDialer implements Dialer {
     }
 
     @Override
-    public Conversation dial(String address, Duration patience) throws IOException {
+    public Conversation dial(String address, Duration timeout) throws IOException {
         HostPort place = HostPort.ofNode(address);
         InetAddress[] all;
         try {
@@ -60,6 +60,6 @@ public final class ClientDialer implements Dialer {
             throw new RefusedException(e.getMessage()); // No other node would do better.
         }
         return ClientSocket.open(
-                new InetSocketAddress(chosen, place.port()), HostPort.group(address), patience, credentials);
+                new InetSocketAddress(chosen, place.port()), HostPort.group(address), timeout, credentials);
     }
 }

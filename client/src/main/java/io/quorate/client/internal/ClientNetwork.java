@@ -5,7 +5,7 @@ package io.quorate.client.internal;
  * A connection loses no frame and keeps their order, until it ends or falls silent.
  */
 public interface ClientNetwork {
-    /** Begins to connect. {@link ClientCore#opened} or {@link ClientCore#failed} follows within the link's patience. */
+    /** Begins to connect. {@link ClientCore#opened} or {@link ClientCore#failed} follows within the link's timeout. */
     void dial(NodeLink link);
 
     /** True if each dial or knock must wait for the one before it. */

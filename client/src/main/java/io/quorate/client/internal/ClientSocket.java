@@ -45,7 +45,7 @@ final class ClientSocket implements Dialer.Conversation {
     private static final int CLIENT_FORMAT = 0x434C4931;
 
     private static final int NODE_FORMAT = 1;
-    private static final int MOST_HANDSHAKE_BYTES = 4096;
+    private static final int MAX_HANDSHAKE_BYTES = 4096;
     private static final int WELCOME = 0;
     private static final int UNKNOWN_FORMAT = 1;
     private static final int NO_GROUP = 8;
@@ -67,15 +67,15 @@ final class ClientSocket implements Dialer.Conversation {
         this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
     }
 
-    /** Connects to a node. The patience counts for the connection, and again for each answer of the handshake. */
+    /** Connects to a node. The timeout applies to the connection, and again to each answer of the handshake. */
     static ClientSocket open(
-            InetSocketAddress address, OptionalInt group, Duration patience, Optional<Credentials> credentials)
+            InetSocketAddress address, OptionalInt group, Duration timeout, Optional<Credentials> credentials)
             throws IOException {
         HandshakeSocket plain = new HandshakeSocket();
         try {
             plain.setTcpNoDelay(true);
-            plain.connect(address, (int) patience.toMillis());
-            plain.setSoTimeout((int) patience.toMillis());
+            plain.connect(address, (int) timeout.toMillis());
+            plain.setSoTimeout((int) timeout.toMillis());
             if (group.isPresent()) {
                 ByteBuffer prefix = ByteBuffer.allocate(2 * Integer.BYTES);
                 plain.getOutputStream()
@@ -117,19 +117,19 @@ final class ClientSocket implements Dialer.Conversation {
         if (in.readInt() != MAGIC || in.readInt() != NODE_FORMAT) {
             throw new MalformedException("this is not the protocol of Quorate");
         }
-        WireInput answer = new WireInput(checked(in.readInt(), MOST_HANDSHAKE_BYTES));
+        WireInput answer = new WireInput(checked(in.readInt(), MAX_HANDSHAKE_BYTES));
         int code = answer.number(Integer.MAX_VALUE);
         if (code == NO_GROUP) {
             // As for a closed port, the replica may be about to start.
-            throw new ConnectException(ForeignText.line(answer.text(MOST_HANDSHAKE_BYTES)));
+            throw new ConnectException(ForeignText.line(answer.text(MAX_HANDSHAKE_BYTES)));
         } else if (code != WELCOME) {
             throw new RefusedException(
                     code == UNKNOWN_FORMAT
                             ? ClientDialer.OLD_RELEASE
-                            : ForeignText.line(answer.text(MOST_HANDSHAKE_BYTES)));
+                            : ForeignText.line(answer.text(MAX_HANDSHAKE_BYTES)));
         }
         // The release of the node, and its oldest and newest format of frames for other nodes.
-        answer.text(MOST_HANDSHAKE_BYTES);
+        answer.text(MAX_HANDSHAKE_BYTES);
         answer.number();
         answer.number();
         host = answer.hello();
@@ -146,8 +146,8 @@ final class ClientSocket implements Dialer.Conversation {
     }
 
     /** Reads a checksum and the bytes that it covers. */
-    private byte[] checked(int length, int most) throws IOException {
-        if (length < 1 || length > most) {
+    private byte[] checked(int length, int max) throws IOException {
+        if (length < 1 || length > max) {
             throw new MalformedException("a message of " + Integer.toUnsignedString(length) + " bytes");
         }
         int expected = in.readInt();
@@ -183,8 +183,8 @@ final class ClientSocket implements Dialer.Conversation {
 
     /** Returns nothing after a keep-alive, too. A frame that stops in its middle for the same time ends the connection. */
     @Override
-    public Optional<ByteBuffer> hear(Duration patience) throws IOException {
-        socket.setSoTimeout((int) patience.toMillis());
+    public Optional<ByteBuffer> hear(Duration timeout) throws IOException {
+        socket.setSoTimeout((int) timeout.toMillis());
         in.mark(1);
         try {
             if (in.read() < 0) {

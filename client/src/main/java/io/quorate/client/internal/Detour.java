@@ -27,9 +27,9 @@ final class Detour {
     }
 
     /** Begins a detour, unless one is under way. */
-    void begin(RemoteSubscription subscription, String address, Duration patience) {
+    void begin(RemoteSubscription subscription, String address, Duration timeout) {
         if (knock == null) {
-            knock = new NodeLink(address, patience);
+            knock = new NodeLink(address, timeout);
             seeker = subscription;
             isAdmitted = false;
             hasMoved = false;

@@ -126,12 +126,12 @@ public final class DialerNetwork implements ClientNetwork {
         if (isDialDue) {
             return false;
         }
-        Duration patience = isBrief
+        Duration timeout = isBrief
                 ? handshakes.getOrDefault(link.address(), lastHandshake).plus(HANDSHAKE_MARGIN)
-                : link.patience();
+                : link.timeout();
         long began = System.nanoTime();
-        boolean isAdmitted = admits(link.address(), patience);
-        isDialDue = isAdmitted || System.nanoTime() - began > patience.toNanos() / 2;
+        boolean isAdmitted = admits(link.address(), timeout);
+        isDialDue = isAdmitted || System.nanoTime() - began > timeout.toNanos() / 2;
         return isAdmitted;
     }
 
@@ -142,7 +142,7 @@ public final class DialerNetwork implements ClientNetwork {
                 core.knocked(link, isAdmitted);
             }
         };
-        if (!startThread(() -> report.accept(admits(link.address(), link.patience())))) {
+        if (!startThread(() -> report.accept(admits(link.address(), link.timeout())))) {
             lanes.writer().execute(() -> report.accept(false));
         }
     }
@@ -156,22 +156,22 @@ public final class DialerNetwork implements ClientNetwork {
         }
     }
 
-    private boolean admits(String address, Duration patience) {
+    private boolean admits(String address, Duration timeout) {
         try {
-            open(address, patience).close();
+            open(address, timeout).close();
             return true;
         } catch (IOException | RuntimeException e) {
             return false;
         }
     }
 
-    private Conversation open(String address, Duration patience) throws IOException {
-        return dialsInParallel ? dialer.dial(address, patience) : openInTurn(address, patience);
+    private Conversation open(String address, Duration timeout) throws IOException {
+        return dialsInParallel ? dialer.dial(address, timeout) : openInTurn(address, timeout);
     }
 
-    private synchronized Conversation openInTurn(String address, Duration patience) throws IOException {
+    private synchronized Conversation openInTurn(String address, Duration timeout) throws IOException {
         long began = System.nanoTime();
-        Conversation opened = dialer.dial(address, patience);
+        Conversation opened = dialer.dial(address, timeout);
         handshakes.put(address, Duration.ofNanos(System.nanoTime() - began));
         lastHandshake = handshakes.get(address);
         return opened;
@@ -214,7 +214,7 @@ public final class DialerNetwork implements ClientNetwork {
             isDialDue = false;
             try {
                 if (!isOver) {
-                    conversation = open(link.address(), link.patience());
+                    conversation = open(link.address(), link.timeout());
                     isDuplex = conversation.isDuplex();
                     if (isOver && !lanes.isReader()) { // The reader may have found nothing to close.
                         conversation.close();

@@ -41,7 +41,7 @@ class ImplicitSession extends CommandStream {
                     new Outcome.Dropped<>(core.closed().get()));
         } else if (callbacks.isFull()) {
             return CompletableFuture.completedFuture(
-                    new Outcome.Overloaded<>(Callbacks.MOST_WAITING, Callbacks.MOST_WAITING));
+                    new Outcome.Overloaded<>(Callbacks.MAX_WAITING, Callbacks.MAX_WAITING));
         } else if (!core.reserve(bytes.length, memory())) {
             return CompletableFuture.completedFuture(
                     new Outcome.Overloaded<>(core.pendingBytes(), ClientCore.PENDING_BYTES));
@@ -151,7 +151,7 @@ class ImplicitSession extends CommandStream {
         while (isPaced()
                 && first() instanceof Proposal<?> oldest
                 && !oldest.mayBeApplied()
-                && oldest.due() <= core.now() + backlog.leastLeft(core.needed(times) + core.marginTicks())) {
+                && oldest.due() <= core.now() + backlog.minLeft(core.needed(times) + core.marginTicks())) {
             oldest.shed(isSteady);
         }
     }

@@ -29,7 +29,7 @@ final class MemberProbe {
         }
         String member = present.member.isEmpty() ? choice.anyMember().orElse("") : present.member;
         if (choice.isDoubtful(member)) {
-            knock = new NodeLink(member, choice.patience());
+            knock = new NodeLink(member, choice.timeout());
             network.knock(knock);
         }
     }

@@ -19,10 +19,10 @@ final class NodeSilence {
     private static final int TIMEOUT_TICKS = Ticks.ofMillis(350);
     private static final int ROUND_TRIPS = 3;
     /** After these, the timeout would be about as long as the ordinary one. */
-    private static final int MOST_KNOCKS = 2;
+    private static final int MAX_KNOCKS = 2;
 
     private static final int MEMORY_TICKS = Ticks.ofMillis(600_000);
-    private static final Duration PATIENCE = Duration.ofMillis(500);
+    private static final Duration TIMEOUT = Duration.ofMillis(500);
 
     private final ClientNetwork network;
     private final NodeChoice choice;
@@ -57,7 +57,7 @@ final class NodeSilence {
             end();
         } else if (++silentTicks == (TIMEOUT_TICKS + ROUND_TRIPS * roundTrip) << knocks
                 && knock == null
-                && knocks < MOST_KNOCKS
+                && knocks < MAX_KNOCKS
                 && !present.hasLongWork()) {
             choice.another().ifPresent(address -> knock(address, now));
         }
@@ -67,18 +67,18 @@ final class NodeSilence {
     private void knock(String address, long now) {
         knocks++;
         knockedAt = now;
-        knock = new NodeLink(address, PATIENCE);
+        knock = new NodeLink(address, TIMEOUT);
         network.knock(knock);
     }
 
     /** True if the node should be pinged now. A node that is only slow to answer a request then shows that it runs. */
     boolean needsPing(long roundTrip) {
-        return knocks < MOST_KNOCKS && silentTicks == (PING_TICKS + roundTrip) << knocks;
+        return knocks < MAX_KNOCKS && silentTicks == (PING_TICKS + roundTrip) << knocks;
     }
 
     /** Knocks at an address that the search avoids, unless a knock at it is under way. */
     void knockAtAvoided(String address, boolean isBrief) {
-        NodeLink link = new NodeLink(address, choice.patience());
+        NodeLink link = new NodeLink(address, choice.timeout());
         if (atAvoided.putIfAbsent(address, link) == null) {
             network.knockInBackground(link, isBrief);
         }

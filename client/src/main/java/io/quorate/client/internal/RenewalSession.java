@@ -11,10 +11,10 @@ import java.util.concurrent.CompletableFuture;
  * node that is busy, even if that is with a query of the same client.
  */
 final class RenewalSession extends ImplicitSession {
-    private static final long LEAST_PATIENCE_MILLIS = 1_000;
+    private static final long MIN_TIMEOUT_MILLIS = 1_000;
 
     /** The time without an answer after which the shortest open lease is in danger. */
-    private long patienceMillis = Long.MAX_VALUE;
+    private long timeoutMillis = Long.MAX_VALUE;
 
     private long waitedMillis;
 
@@ -25,7 +25,7 @@ final class RenewalSession extends ImplicitSession {
     @Override
     <R> CompletableFuture<Outcome<R>> propose(Command<?, R> command, byte[] bytes, boolean isBound) {
         long third = ((Renewal) command).leaseMillis() / 3;
-        patienceMillis = Math.min(patienceMillis, Math.max(LEAST_PATIENCE_MILLIS, third));
+        timeoutMillis = Math.min(timeoutMillis, Math.max(MIN_TIMEOUT_MILLIS, third));
         return super.propose(command, bytes, isBound);
     }
 
@@ -48,15 +48,15 @@ final class RenewalSession extends ImplicitSession {
     public void tick() {
         super.tick();
         if (first() == null && isQuiet() && !isOpening()) {
-            patienceMillis = Long.MAX_VALUE;
+            timeoutMillis = Long.MAX_VALUE;
             waitedMillis = 0;
         } else if (core.contact.serving() == null) {
             waitedMillis = 0;
-        } else if (waitedMillis < patienceMillis) {
+        } else if (waitedMillis < timeoutMillis) {
             waitedMillis += Ticks.MILLIS;
         } else {
             waitedMillis = 0;
-            core.contact.leaveIfSeveral("has not answered the renewal of a lease for " + patienceMillis + " ms");
+            core.contact.leaveIfSeveral("has not answered the renewal of a lease for " + timeoutMillis + " ms");
         }
     }
 }

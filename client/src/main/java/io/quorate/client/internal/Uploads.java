@@ -19,7 +19,7 @@ final class Uploads {
     private static final long QUEUE_MICROS = 250_000;
 
     /** A probe cannot tell distance from the queue of other clients. Without this bound, clients that share a link outbid each other. */
-    private static final long MOST_PROBED_MICROS = 250_000;
+    private static final long MAX_PROBED_MICROS = 250_000;
 
     private static final class Upload {
         private final RemoteCall call;
@@ -99,11 +99,11 @@ final class Uploads {
         if (piece != null) {
             long micros = (now - piece.sentAt) * Ticks.MILLIS * 1_000;
             if (limit.isProbing() && piece.isAlone) {
-                limit.lengthen(Math.min(micros, MOST_PROBED_MICROS));
+                limit.lengthen(Math.min(micros, MAX_PROBED_MICROS));
             }
             limit.measured(piece.bytes, micros);
             // The path may have become longer, which a single piece shows.
-            limit.probe(limit.isStuck() && limit.distanceMicros() < MOST_PROBED_MICROS);
+            limit.probe(limit.isStuck() && limit.distanceMicros() < MAX_PROBED_MICROS);
             limit.ended(piece.bytes);
         }
     }

@@ -5,7 +5,7 @@
  * <table>
  * <caption>The parts of the core, which its lock guards</caption>
  * <tr><td>{@code NodeContact}, {@code NodeChoice}<td>keep a connection to one node that serves, and choose the next one
- * <tr><td>{@code Obstacles}, {@code Homecoming}<td>know why none serves, and lead back to the given addresses
+ * <tr><td>{@code Obstacles}, {@code Failback}<td>know why none serves, and lead back to the given addresses
  * <tr><td>{@code ClusterHistory}<td>decides which cluster the client follows, and notices when that has lost history
  * <tr><td>{@code Claim}, {@code Succession}<td>tell if another cluster is a successor, and if the own one is gone
  * <tr><td>{@code NodeLink}, {@code NodeRoom}<td>number the requests of one connection, and keep them within the memory of the node

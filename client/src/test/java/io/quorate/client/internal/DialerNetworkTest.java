@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 /** Calls the network in place of the core, and decides when each dial returns. */
 @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class DialerNetworkTest {
-    private static final Duration PATIENCE = Duration.ofHours(1);
+    private static final Duration TIMEOUT = Duration.ofHours(1);
 
     private final Node paused = new Node("paused:1");
     private final Node dead = new Node("dead:1");
@@ -69,7 +69,7 @@ final class DialerNetworkTest {
     }
 
     @Test
-    void aCustomDialerGetsOneCallAtATimeAndLittlePatienceForAKnock() {
+    void aCustomDialerGetsOneCallAtATimeAndAShortTimeoutForAKnock() {
         start(false);
         Thread reader = visit(dead);
         network.knockInBackground(paused.link, true);
@@ -78,10 +78,10 @@ final class DialerNetworkTest {
 
         assertThat(paused.dialler.join()).isSameAs(reader);
         assertThat(next.dialler).isNotDone();
-        assertThat(paused.patience).isLessThan(PATIENCE);
+        assertThat(paused.timeout).isLessThan(TIMEOUT);
         paused.answer();
         assertThat(next.dialler.join()).isSameAs(reader);
-        assertThat(next.patience).isEqualTo(PATIENCE);
+        assertThat(next.timeout).isEqualTo(TIMEOUT);
     }
 
     @Test
@@ -94,14 +94,14 @@ final class DialerNetworkTest {
         network.dial(next.link);
 
         next.dialler.join();
-        assertThat(paused.patience).isEqualTo(PATIENCE);
+        assertThat(paused.timeout).isEqualTo(TIMEOUT);
         assertThat(dead.dialler).isNotDone();
     }
 
     private void start(boolean dialsInParallel) {
-        Dialer dialer = (address, patience) -> nodes.get(address).dial(patience);
+        Dialer dialer = (address, timeout) -> nodes.get(address).dial(timeout);
         RequestFormats formats = RequestFormats.of(StateMachine.of(Object::new));
-        network = new DialerNetwork(formats, List.copyOf(nodes.keySet()), PATIENCE, dialer, dialsInParallel);
+        network = new DialerNetwork(formats, List.copyOf(nodes.keySet()), TIMEOUT, dialer, dialsInParallel);
     }
 
     /** Connects and hangs up. Returns the thread that has dialled. */
@@ -127,14 +127,14 @@ final class DialerNetworkTest {
         private final CompletableFuture<Thread> dialler = new CompletableFuture<>();
         private final CompletableFuture<Node> answered = new CompletableFuture<>();
         private final CompletableFuture<Thread> closed = new CompletableFuture<>();
-        private volatile Duration patience;
+        private volatile Duration timeout;
 
         Node(String address) {
-            link = new NodeLink(address, PATIENCE);
+            link = new NodeLink(address, TIMEOUT);
         }
 
         Node dial(Duration given) {
-            patience = given;
+            timeout = given;
             dialler.complete(Thread.currentThread());
             return answered.join();
         }

@@ -141,7 +141,7 @@ class MemberProbeTest {
         public void hangUp(NodeLink link) {}
 
         private void stand(NodeLink link) {
-            core.received(link, AnswerFrames.of(new RemoteAnswer.Standing(0, 1, Service.SERVES, "", MEMBERS)));
+            core.received(link, AnswerFrames.of(new RemoteAnswer.NodeStatus(0, 1, Service.SERVES, "", MEMBERS)));
         }
     }
 }

@@ -132,7 +132,7 @@ class NodeChoiceTest {
         choice.survey();
 
         assertThat(next(4)).contains("c:1", "d:1");
-        assertThat(choice.patience()).isEqualTo(Duration.ofSeconds(2));
+        assertThat(choice.timeout()).isEqualTo(Duration.ofSeconds(2));
     }
 
     @Test
@@ -154,19 +154,19 @@ class NodeChoiceTest {
     }
 
     @Test
-    void pausesAndPatienceGrowBetweenRoundsUntilANodeServes() {
+    void pausesAndTimeoutsGrowBetweenRoundsUntilANodeServes() {
         next(1);
         assertThat(choice.pause()).isZero();
         next(1);
         assertThat(choice.pause()).isBetween(Ticks.ofMillis(50), Ticks.ofMillis(100));
-        assertThat(choice.patience()).isEqualTo(Duration.ofSeconds(2));
+        assertThat(choice.timeout()).isEqualTo(Duration.ofSeconds(2));
 
         next(100);
         assertThat(choice.pause()).isBetween(Ticks.ofMillis(500), Ticks.ofMillis(1_000));
-        assertThat(choice.patience()).isEqualTo(Duration.ofSeconds(10));
+        assertThat(choice.timeout()).isEqualTo(Duration.ofSeconds(10));
 
         choice.served();
         assertThat(choice.pause()).isZero();
-        assertThat(choice.patience()).isEqualTo(Duration.ofSeconds(2));
+        assertThat(choice.timeout()).isEqualTo(Duration.ofSeconds(2));
     }
 }

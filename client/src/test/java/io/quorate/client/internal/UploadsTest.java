@@ -62,10 +62,10 @@ class UploadsTest {
 
     @ParameterizedTest(name = "{0} clients on {1} Mbit/s")
     @CsvSource({"3, 5, 1400", "8, 10, 1800", "20, 30, 1500"})
-    void clientsDoNotTakeEachOthersQueueForDistance(int count, int megabits, int mostMillis) {
+    void clientsDoNotTakeEachOthersQueueForDistance(int count, int megabits, int maxMillis) {
         for (int i = 0; i < count; i++) {
             clients.add(new Uploads());
         }
-        assertThat(run(30_000, megabits)).as("the queue in milliseconds").isLessThan(mostMillis);
+        assertThat(run(30_000, megabits)).as("the queue in milliseconds").isLessThan(maxMillis);
     }
 }

@@ -8,7 +8,7 @@ import io.quorate.spi.support.Ticks;
  */
 public final class AnswerTimes {
     /** Two more nodes may fill their windows meanwhile. */
-    private static final int MOST_MARGIN_TICKS = Ticks.ofMillis(500);
+    private static final int MAX_MARGIN_TICKS = Ticks.ofMillis(500);
     /** An election takes about as long. */
     private static final int PAUSE_TICKS = Ticks.ofMillis(1_000);
 
@@ -47,7 +47,7 @@ public final class AnswerTimes {
     }
 
     private long withMargin() {
-        return expected + Math.min(expected / 2, MOST_MARGIN_TICKS);
+        return expected + Math.min(expected / 2, MAX_MARGIN_TICKS);
     }
 
     /** True if answers have kept coming for some time. Otherwise a request waits because of an outage, and not of an overload. */

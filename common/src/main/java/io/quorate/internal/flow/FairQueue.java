@@ -16,7 +16,7 @@ public final class FairQueue<S extends FairQueue.Source> {
     private static final double NEGLIGIBLE = 1.0 / 32;
 
     /** The most by which a source can be ahead or behind. */
-    private static final double MOST_CREDIT = 1;
+    private static final double MAX_CREDIT = 1;
 
     /** A client, a session, or the callers of a replica. */
     public abstract static class Source {
@@ -49,7 +49,7 @@ public final class FairQueue<S extends FairQueue.Source> {
             source.waits = true;
             source.finished = Double.isNaN(source.finished)
                     ? time
-                    : Math.max(time - MOST_CREDIT, Math.min(source.finished, time + MOST_CREDIT));
+                    : Math.max(time - MAX_CREDIT, Math.min(source.finished, time + MAX_CREDIT));
             source.next = source.finished + cost;
             source.due = due;
             source.arrival = ++arrivals;
@@ -72,7 +72,7 @@ public final class FairQueue<S extends FairQueue.Source> {
         source.waits = false;
         source.finished += cost;
         time = balance > 0 ? time : Math.max(time, Math.min(source.next, source.finished));
-        balance += Math.min(cost, MOST_CREDIT) * (balance > 0 ? -PART_BY_USE : 1 - PART_BY_USE);
+        balance += Math.min(cost, MAX_CREDIT) * (balance > 0 ? -PART_BY_USE : 1 - PART_BY_USE);
     }
 
     /** True if the requests of a source cost next to nothing, or if it has used least of several. */

@@ -25,8 +25,8 @@ final class BlockReader {
     /** Returns the next block. The previous one must have been read or skipped to its end. */
     WireInput next() throws IOException {
         int length = new DataInputStream(in).readInt();
-        if (length < 0 || length > ValueFormat.MOST_BYTES) {
-            throw new MalformedException("a part of " + length + " bytes; the limit is " + ValueFormat.MOST_BYTES);
+        if (length < 0 || length > ValueFormat.MAX_BYTES) {
+            throw new MalformedException("a part of " + length + " bytes; the limit is " + ValueFormat.MAX_BYTES);
         }
         return new WireInput(length, this::fill);
     }

@@ -57,7 +57,7 @@ record DescribedType(String label, String meaning, List<DescribedType> arguments
 
         DescribedType type(int level) {
             Matcher name = NAME.matcher(text).region(at, text.length());
-            require(name.lookingAt() && level < ValueFormat.MOST_LEVELS);
+            require(name.lookingAt() && level < ValueFormat.MAX_LEVELS);
             at = name.end();
             List<DescribedType> arguments = new ArrayList<>();
             if (takes("<")) {
@@ -68,7 +68,7 @@ record DescribedType(String label, String meaning, List<DescribedType> arguments
             }
             DescribedType type = new DescribedType(name.group(1), name.group(2), arguments);
             for (int depth = level; takes("[]"); depth++) {
-                require(depth < ValueFormat.MOST_LEVELS);
+                require(depth < ValueFormat.MAX_LEVELS);
                 type = new DescribedType(type.label + "[]", ARRAY, List.of(type));
             }
             return type;

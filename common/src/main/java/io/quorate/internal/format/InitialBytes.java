@@ -49,7 +49,7 @@ final class InitialBytes {
                 .filter(one -> slot.first() != null && one.refersTo(slot.first()))
                 .map(one -> one.bytes)
                 .findFirst()
-                .orElseGet(() -> encode(slot.first(), ValueFormat.MOST_BYTES));
+                .orElseGet(() -> encode(slot.first(), ValueFormat.MAX_BYTES));
         this.isPristine = ofField.isEmpty() || Arrays.equals(ofField.get(0).bytes, bytes);
     }
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 record InitialCode(int checksum, boolean shuffles, FieldSources sources) {
     /** Limits the time of a start. The nearest classes come first. */
-    private static final int MOST_CLASSES = 300;
+    private static final int MAX_CLASSES = 300;
 
     /** By the class of the supplier, and then that of the state. A simulation starts many replicas. */
     private static final ClassValue<ClassValue<InitialCode>> KNOWN = new ClassValue<>() {
@@ -98,7 +98,7 @@ record InitialCode(int checksum, boolean shuffles, FieldSources sources) {
         private Optional<ClassFile> reach(String name) {
             if (!classes.containsKey(name)) {
                 Optional<ClassFile> found =
-                        files < MOST_CLASSES && isOfApplication(name) ? read(name) : Optional.empty();
+                        files < MAX_CLASSES && isOfApplication(name) ? read(name) : Optional.empty();
                 classes.put(name, found);
                 found.ifPresent(file -> {
                     file.supertypes().forEach(above -> add(List.of(new Member(above, "<clinit>"))));

@@ -73,7 +73,7 @@ final class Notes {
 
     /** Encodes the notes about the places. Returns no bytes if there are none, unless they are {@code needed} anyway. */
     static byte[] encode(Head head, Places places, List<String> skipped, boolean needed) {
-        WireOutput out = new WireOutput(ValueFormat.MOST_BYTES);
+        WireOutput out = new WireOutput(ValueFormat.MAX_BYTES);
         out.number(FORMAT).number(head.checksum).number(head.highestId);
         out.list(
                 head.sharedFields.entrySet(), (one, to) -> to.text(one.getKey()).number(one.getValue()));

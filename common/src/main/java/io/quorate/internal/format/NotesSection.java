@@ -107,9 +107,9 @@ record NotesSection(Map<List<Integer>, byte[]> notes) {
         return notes;
     }
 
-    private static int count(DataInputStream in, long most) throws IOException {
+    private static int count(DataInputStream in, long max) throws IOException {
         int count = in.readInt();
-        if (count < 0 || count > most) {
+        if (count < 0 || count > max) {
             throw damaged();
         }
         return count;

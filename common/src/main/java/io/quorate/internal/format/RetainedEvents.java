@@ -33,7 +33,7 @@ public final class RetainedEvents {
     /** Ends the parts beside a store without any events. */
     public static final Frozen END_OF_PARTS = out -> new DataOutputStream(out).writeInt(WholeState.STORE_FOLLOWS);
 
-    static final int MOST_GAPS = 1_024;
+    static final int MAX_GAPS = 1_024;
     private static final int VERSION = 1;
 
     /** The rings by the paths of their classes. The metrics read this map from other threads. */
@@ -86,7 +86,7 @@ public final class RetainedEvents {
     /** Remembers that no event has a position after the first number, up to the second one. */
     void addGap(long after, long upTo) {
         gaps.put(after, upTo);
-        if (gaps.size() > MOST_GAPS) {
+        if (gaps.size() > MAX_GAPS) {
             gaps.pollFirstEntry();
         }
     }
@@ -119,7 +119,7 @@ public final class RetainedEvents {
     /** Returns the head, and the pages that have events after a position. It copies only references to their bytes. */
     public List<Section> sections(long after) {
         Map<String, EventRing> sorted = new TreeMap<>(rings);
-        byte[] head = new WireOutput(ValueFormat.MOST_BYTES)
+        byte[] head = new WireOutput(ValueFormat.MAX_BYTES)
                 .number(VERSION)
                 .number(newest)
                 .number(floor)

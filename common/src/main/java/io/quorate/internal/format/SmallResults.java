@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Tells from its type if a result can never be large: it has no text, array or group, and no subtypes. */
 public final class SmallResults {
-    private static final int MOST_DEPTH = 2;
+    private static final int MAX_DEPTH = 2;
     private static final Set<Class<?>> FIXED = Set.of(
             Void.class,
             Boolean.class,
@@ -33,7 +33,7 @@ public final class SmallResults {
 
     private static boolean isFixed(Class<?> type, int depth) {
         if (type.isRecord()) {
-            return depth < MOST_DEPTH
+            return depth < MAX_DEPTH
                     && Stream.of(type.getRecordComponents())
                             .map(RecordComponent::getType)
                             .allMatch(component -> isFixed(component, depth + 1));

@@ -22,7 +22,7 @@ import java.time.ZonedDateTime;
 /** The formats of the values in {@code java.time}. The factories of these classes refuse invalid numbers. */
 final class TimeFormats {
     private static final int LAST_NANO = 999_999_999;
-    private static final int MOST_ZONE_BYTES = 256;
+    private static final int MAX_ZONE_BYTES = 256;
 
     private TimeFormats() {}
 
@@ -113,6 +113,6 @@ final class TimeFormats {
     }
 
     private static ZoneId zone(WireInput in) {
-        return ZoneId.of(in.text(MOST_ZONE_BYTES));
+        return ZoneId.of(in.text(MAX_ZONE_BYTES));
     }
 }

@@ -39,7 +39,7 @@ final class Trimming {
     private final String machine;
     private final byte[] bytes;
     private final WireInput in;
-    private final WireOutput out = new WireOutput(ValueFormat.MOST_BYTES);
+    private final WireOutput out = new WireOutput(ValueFormat.MAX_BYTES);
     private final Map<String, DescribedType> parsed = new HashMap<>();
 
     /** False within a component that the reader lacks. */

@@ -11,13 +11,13 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class CallbackRequests {
     /** Limits the memory of a callback that makes requests in a loop. The newest futures stay. */
-    private static final int MOST = 4_096;
+    private static final int MAX = 4_096;
 
     private final List<CompletableFuture<?>> futures = new ArrayList<>();
     private final List<CompletableFuture<?>> stages = new ArrayList<>();
 
     synchronized void add(CompletableFuture<?> future, boolean isStage) {
-        if (futures.size() >= MOST) {
+        if (futures.size() >= MAX) {
             clear();
         }
         futures.add(future);

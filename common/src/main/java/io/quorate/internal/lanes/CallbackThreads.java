@@ -29,16 +29,16 @@ import java.util.function.Consumer;
 final class CallbackThreads implements Callbacks {
     private static final GuardedLogger LOG = new GuardedLogger(CallbackThreads.class);
 
-    static final int PATIENCE_TICKS = Ticks.ofMillis(100);
+    static final int TIMEOUT_TICKS = Ticks.ofMillis(100);
     /** The time for which results wait behind slow callbacks. */
     static final int OVERTAKE_TICKS = Ticks.ofMillis(3_000);
     /** The longest time from the last slow callback to the end of a backlog. */
-    static final int MOST_BACKLOG_TICKS = Ticks.ofMillis(10_000);
+    static final int MAX_BACKLOG_TICKS = Ticks.ofMillis(10_000);
     /**
      * The number of blocked callbacks from which new requests are refused. The waiting callbacks still get threads, because
      * the blocked ones may wait for them.
      */
-    static final int MOST_BLOCKED = 256;
+    static final int MAX_BLOCKED = 256;
     /** The delay behind a single callback that counts as a problem of the replica. */
     static final int PROBLEM_TICKS = Ticks.ofMillis(2_400);
     /** The delay behind several callbacks that counts as a problem, because overtaking has not ended it. */
@@ -174,12 +174,12 @@ final class CallbackThreads implements Callbacks {
         if (own != runner) {
             blocked--;
             if (beside.remove(own) && now - own.overtakenAt <= RELEASE_TICKS) {
-                backlog = MOST_BACKLOG_TICKS;
+                backlog = MAX_BACKLOG_TICKS;
             }
             return null;
         }
         own.requests.clear();
-        if (waiting.isEmpty() || (own.isApplier && own.ticks >= PATIENCE_TICKS)) {
+        if (waiting.isEmpty() || (own.isApplier && own.ticks >= TIMEOUT_TICKS)) {
             runner = null;
             startRunner();
             return null;
@@ -229,7 +229,7 @@ final class CallbackThreads implements Callbacks {
         begunAtTick = begun;
         if (runner != null) {
             runner.ticks++;
-            if (ticksWithoutProgress >= PATIENCE_TICKS && runner.thread != null) {
+            if (ticksWithoutProgress >= TIMEOUT_TICKS && runner.thread != null) {
                 isOvertaken = handleSlowRunner();
             }
         }
@@ -284,7 +284,7 @@ final class CallbackThreads implements Callbacks {
         }
         if (backlog > 0) {
             int running = beside.size() + (runner == null ? 0 : 1);
-            backlog = Math.min(backlog + running - 1, MOST_BACKLOG_TICKS);
+            backlog = Math.min(backlog + running - 1, MAX_BACKLOG_TICKS);
         }
     }
 
@@ -295,8 +295,8 @@ final class CallbackThreads implements Callbacks {
             waiting.add(mark);
             marks.add(mark);
         }
-        isFull = !isClosed && (waiting.size() >= MOST_WAITING || blocked >= MOST_BLOCKED);
-        isLate = blocked >= MOST_BLOCKED
+        isFull = !isClosed && (waiting.size() >= MAX_WAITING || blocked >= MAX_BLOCKED);
+        isLate = blocked >= MAX_BLOCKED
                 || queueTicks() >= (ticksWithoutProgress + 1 >= PROBLEM_TICKS ? PROBLEM_TICKS : QUEUE_PROBLEM_TICKS);
     }
 

@@ -13,7 +13,7 @@ public interface Callbacks extends Executor {
     Callbacks DIRECT = callback -> Guard.run("a callback", callback);
 
     /** The number of waiting callbacks from which a replica refuses new requests. */
-    int MOST_WAITING = 100_000;
+    int MAX_WAITING = 100_000;
 
     /** The reason for a request that is refused while {@link #isFull} is true. */
     String FULL =

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  */
 public final class Listener<E> {
     /** The limit on the events that wait for a blocked listener. Above it, the oldest are dropped. */
-    static final int MOST_WAITING = 256;
+    static final int MAX_WAITING = 256;
 
     private final Consumer<E> listener;
     private final Callbacks callbacks;
@@ -33,7 +33,7 @@ public final class Listener<E> {
 
     /** Adds an event that waits for the next call of {@link #deliver} or {@link #tell}. */
     public synchronized void add(E event) {
-        if (waiting.size() == MOST_WAITING) {
+        if (waiting.size() == MAX_WAITING) {
             waiting.remove();
         }
         waiting.add(event);

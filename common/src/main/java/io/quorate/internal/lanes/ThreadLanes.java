@@ -18,8 +18,8 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class ThreadLanes implements Lanes {
     private static final int IDLE_SECONDS = 10;
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final Duration PATIENCE_AFTER_INTERRUPT = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT_AFTER_INTERRUPT = Duration.ofSeconds(1);
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(Ticks.MILLIS);
 
     private final String name;
@@ -164,7 +164,7 @@ public final class ThreadLanes implements Lanes {
         }
         Thread awaited = isInTask() ? loop.thread() : closing;
         callbacks.callerWaits(true);
-        join(awaited, PATIENCE.toNanos());
+        join(awaited, TIMEOUT.toNanos());
         callbacks.callerWaits(false);
         return !awaited.isAlive();
     }
@@ -185,7 +185,7 @@ public final class ThreadLanes implements Lanes {
                 TimeUnit.NANOSECONDS.timedJoin(thread, end - System.nanoTime());
             } catch (InterruptedException e) {
                 long now = System.nanoTime();
-                end = now + Math.min(end - now, PATIENCE_AFTER_INTERRUPT.toNanos());
+                end = now + Math.min(end - now, TIMEOUT_AFTER_INTERRUPT.toNanos());
                 interrupted = true;
             }
         }

@@ -29,7 +29,7 @@ public interface VirtualProcess<S> {
     long millis();
 
     /** Limits the leaps of the clock from now on. */
-    void limitLeaps(long mostMillis);
+    void limitLeaps(long maxMillis);
 
     /** Runs a task after each step of the clock, until the task returns false. */
     void repeat(BooleanSupplier task);
@@ -46,7 +46,7 @@ public interface VirtualProcess<S> {
     Thread newThread(Runnable task, String name);
 
     /** Lets the cluster run until a condition is true or the time is over. */
-    void await(BooleanSupplier done, long mostMillis);
+    void await(BooleanSupplier done, long maxMillis);
 
     /**
      * Creates a future that lets the cluster run while a thread waits for it.

@@ -33,7 +33,7 @@ public final class Shape {
      */
     private static final String WITH_STORE = " with-store";
     /** The number of releases to which a directory can return. */
-    private static final int MOST_RELEASES = 64;
+    private static final int MAX_RELEASES = 64;
 
     private final Map<String, Element> elements = new LinkedHashMap<>();
     private final Map<String, List<Element>> bySubject = new HashMap<>();
@@ -250,7 +250,7 @@ public final class Shape {
         List<String> all = new ArrayList<>(releases);
         all.remove(fingerprint);
         all.add(fingerprint);
-        List<String> newest = all.subList(Math.max(0, all.size() - MOST_RELEASES), all.size());
+        List<String> newest = all.subList(Math.max(0, all.size() - MAX_RELEASES), all.size());
         return new Shape(release.with(this, release).elements(), release.accepted, newest);
     }
 

@@ -24,7 +24,7 @@ class ByteLimitTest {
     private long deliveredBytes;
 
     private static ByteLimit source() {
-        return new ByteLimit(ByteLimit.LEAST_BYTES, 100_000);
+        return new ByteLimit(ByteLimit.MIN_BYTES, 100_000);
     }
 
     private void run(int millis, List<ByteLimit> sources, int distanceMillis, double bytesPerMilli) {
@@ -80,7 +80,7 @@ class ByteLimitTest {
         ByteLimit limit = source();
         limit.measured(0, 1_000);
         limit.measured(1 << 20, 102_000);
-        assertThat(limit.room()).isEqualTo(ByteLimit.LEAST_BYTES);
+        assertThat(limit.room()).isEqualTo(ByteLimit.MIN_BYTES);
     }
 
     /** Returns a limit with an allowance of 300 ms, whose path has delivered a megabyte in some time. */
@@ -96,7 +96,7 @@ class ByteLimitTest {
     void aBurstProvesWhatThePathDeliversInItsAllowance() {
         assertThat(afterBurst(200_000).room()).isEqualTo(1_500_000);
         assertThat(afterBurst(1_000).room()).as("a shaped link").isEqualTo(4_000_000);
-        assertThat(afterBurst(301_000).room()).isEqualTo(ByteLimit.LEAST_BYTES);
+        assertThat(afterBurst(301_000).room()).isEqualTo(ByteLimit.MIN_BYTES);
     }
 
     @Test
@@ -105,7 +105,7 @@ class ByteLimitTest {
         IntStream.range(0, 40).forEach(tick -> limit.tick());
         assertThat(limit.room()).isGreaterThan(1_000_000);
         IntStream.range(0, 400).forEach(tick -> limit.tick());
-        assertThat(limit.room()).isEqualTo(ByteLimit.LEAST_BYTES);
+        assertThat(limit.room()).isEqualTo(ByteLimit.MIN_BYTES);
     }
 
     @Test
@@ -114,16 +114,16 @@ class ByteLimitTest {
         limit.prove(100_000, 500_000);
         assertThat(limit.room()).isEqualTo(1_500_000);
         limit.prove(200_000, 500_000);
-        assertThat(limit.room()).isEqualTo(ByteLimit.LEAST_BYTES);
+        assertThat(limit.room()).isEqualTo(ByteLimit.MIN_BYTES);
     }
 
     @Test
-    void aNewRouteBeginsWithTheLeastLimit() {
+    void aNewRouteBeginsWithTheMinimumLimit() {
         ByteLimit limit = source();
         limit.measured(1 << 20, 1_000);
         limit.prove(1 << 20, 1_000);
         limit.reroute();
-        assertThat(limit.room()).isEqualTo(ByteLimit.LEAST_BYTES);
+        assertThat(limit.room()).isEqualTo(ByteLimit.MIN_BYTES);
         assertThat(limit.distanceMicros()).isZero();
     }
 

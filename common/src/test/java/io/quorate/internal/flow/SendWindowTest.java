@@ -93,7 +93,7 @@ class SendWindowTest {
     void aBatchLeavesMostOfTheWindowToOtherSources() {
         rounds(9, IMPORT, 1_000);
         assertThat(window.batch(IMPORT, 0)).isEqualTo(250 / 8);
-        assertThat(window.batch(IMPORT, ByteLimit.LEAST_BYTES)).isOne();
+        assertThat(window.batch(IMPORT, ByteLimit.MIN_BYTES)).isOne();
     }
 
     @Test

@@ -99,8 +99,8 @@ class CommandLimitTest {
         Put command = new Put(value.apply(1_000));
         byte[] whole = format.encode(command);
         assertThat(format.encode(command, whole.length)).isEqualTo(whole);
-        for (int most = 1; most < whole.length; most += most < whole.length - 40 ? 13 : 1) {
-            int limit = most;
+        for (int max = 1; max < whole.length; max += max < whole.length - 40 ? 13 : 1) {
+            int limit = max;
             assertThrows(TooLargeException.class, () -> format.encode(command, limit), "a limit of " + limit);
         }
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class EventGapsTest {
-    private static final int LEADERS = RetainedEvents.MOST_GAPS + 10;
+    private static final int LEADERS = RetainedEvents.MAX_GAPS + 10;
 
     private final Application<Empty> application =
             new Application<>(StateMachine.of(Empty::new).value(20, Trade.class).event(Trade.class, 1 << 20));
@@ -33,7 +33,7 @@ class EventGapsTest {
             application.feed().newLeader(1_000L * leader, leader);
             application.feed().emit(new Trade(leader), 1, leader, 1_000L * leader, leader);
         }
-        assertThat(application.feed().retained().gaps).hasSize(RetainedEvents.MOST_GAPS);
+        assertThat(application.feed().retained().gaps).hasSize(RetainedEvents.MAX_GAPS);
         List<Event<Trade>> all = read(0);
         assertThat(all).hasSize(LEADERS);
 

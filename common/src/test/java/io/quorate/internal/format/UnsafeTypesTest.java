@@ -256,7 +256,7 @@ class UnsafeTypesTest {
         }
         StateMachine<Boxes> machine = StateMachine.of(Boxes::new).value(1, Box.class);
         Application<Boxes> application = new Application<>(machine);
-        for (int i = 0; i < 3 * ValueFormat.MOST_LEVELS; i++) {
+        for (int i = 0; i < 3 * ValueFormat.MAX_LEVELS; i++) {
             application.ask(state -> state.outer = new Box(state.outer));
         }
         assertThat(restarted(machine, application).<Box>ask(state -> state.outer))

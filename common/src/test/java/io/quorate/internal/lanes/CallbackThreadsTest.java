@@ -89,9 +89,9 @@ class CallbackThreadsTest {
             block();
         });
         CompletableFuture<Thread> last = asCallback(Thread::currentThread);
-        tick(CallbackThreads.PATIENCE_TICKS + 1);
+        tick(CallbackThreads.TIMEOUT_TICKS + 1);
         assertThat(onApplier(() -> Thread.currentThread().getName()).join()).isEqualTo("applier");
-        tick(CallbackThreads.OVERTAKE_TICKS - CallbackThreads.PATIENCE_TICKS - 1);
+        tick(CallbackThreads.OVERTAKE_TICKS - CallbackThreads.TIMEOUT_TICKS - 1);
         assertThat(later).isNotDone();
         assertThat(callbacks.problem()).isPresent();
         unblocked.complete(null);
@@ -126,7 +126,7 @@ class CallbackThreadsTest {
                 callbacks);
         awaitParked(waiting.join());
         reply.send("answer");
-        tick(CallbackThreads.PATIENCE_TICKS + 1);
+        tick(CallbackThreads.TIMEOUT_TICKS + 1);
         returned.join();
         assertThat(warnings).isEmpty();
     }
@@ -166,7 +166,7 @@ class CallbackThreadsTest {
                         .join());
         for (ThrowingConsumer<CompletableFuture<String>> wait : waits) {
             blockAfterRequest(wait);
-            tick(CallbackThreads.PATIENCE_TICKS + 1);
+            tick(CallbackThreads.TIMEOUT_TICKS + 1);
             entered.acquireUninterruptibly();
         }
         assertThat(warnings).isEmpty();
@@ -228,7 +228,7 @@ class CallbackThreadsTest {
     @Test
     void theApplierPassesManySlowCallbacksToThePool() {
         CompletableFuture<CompletableFuture<String>> last = onApplier(() -> {
-            for (int i = 0; i < CallbackThreads.PATIENCE_TICKS; i++) {
+            for (int i = 0; i < CallbackThreads.TIMEOUT_TICKS; i++) {
                 callbacks.execute(callbacks::tick);
             }
             return asCallback(() -> Thread.currentThread().getName());
@@ -253,7 +253,7 @@ class CallbackThreadsTest {
 
     @Test
     void manyBlockedCallbacksRefuseNewRequestsButNotTheRepliesThatTheyAwait() {
-        for (int i = 1; i <= CallbackThreads.MOST_BLOCKED; i++) {
+        for (int i = 1; i <= CallbackThreads.MAX_BLOCKED; i++) {
             assertThat(callbacks.isFull()).isFalse();
             callbacks.execute(this::block);
             leaveBlockedCallbackBehind();
@@ -288,7 +288,7 @@ class CallbackThreadsTest {
     void aLongQueueRefusesNewRequests() {
         callbacks.execute(this::block);
         entered.acquireUninterruptibly();
-        for (int i = 0; i < Callbacks.MOST_WAITING; i++) {
+        for (int i = 0; i < Callbacks.MAX_WAITING; i++) {
             callbacks.execute(() -> {});
         }
         tick(1);
@@ -318,7 +318,7 @@ class CallbackThreadsTest {
     void aBlockedListenerGetsTheNewestEventsInOrderWhenItReturns() {
         List<Integer> heard = new CopyOnWriteArrayList<>();
         CompletableFuture<Void> heardAll = new CompletableFuture<>();
-        int last = 10 * Listener.MOST_WAITING;
+        int last = 10 * Listener.MAX_WAITING;
         Listener<Integer> listener = new Listener<>(
                 event -> {
                     heard.add(event);
@@ -337,7 +337,7 @@ class CallbackThreadsTest {
         assertThat(heard).containsExactly(0);
         unblocked.complete(null);
         heardAll.join();
-        assertThat(heard).isSorted().hasSize(1 + Listener.MOST_WAITING);
+        assertThat(heard).isSorted().hasSize(1 + Listener.MAX_WAITING);
     }
 
     @Test

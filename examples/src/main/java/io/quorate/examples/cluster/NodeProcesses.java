@@ -30,8 +30,8 @@ public final class NodeProcesses implements AutoCloseable {
     /** The first members. Nodes that join later are n4, n5 and n6. */
     static final List<String> FIRST = List.of("n1", "n2", "n3");
 
-    private static final int MOST = 6;
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final int MAX = 6;
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final Path directory;
     /** The line with which the file of each node begins. */
@@ -40,7 +40,7 @@ public final class NodeProcesses implements AutoCloseable {
     private final long heap;
     /** The ports for the other nodes, followed by the ports for Redis clients. */
     private final List<Integer> ports =
-            Stream.generate(FreePorts::next).limit(2 * MOST).toList();
+            Stream.generate(FreePorts::next).limit(2 * MAX).toList();
 
     private final Map<String, Process> running = new TreeMap<>();
     private Dialer dialer = ServiceLoader.load(Dialer.class).findFirst().orElseThrow();
@@ -87,7 +87,7 @@ public final class NodeProcesses implements AutoCloseable {
 
     /** Returns the ports for Redis clients. */
     List<Integer> redis(List<String> names) {
-        return names.stream().map(name -> ports.get(MOST + number(name))).toList();
+        return names.stream().map(name -> ports.get(MAX + number(name))).toList();
     }
 
     /** Starts a node. Its configuration file names the first members. Snapshots are taken only on request. */
@@ -162,7 +162,7 @@ public final class NodeProcesses implements AutoCloseable {
     }
 
     private AdminClient adminAt(String address) {
-        return new AdminClient(dialer, address, PATIENCE);
+        return new AdminClient(dialer, address, TIMEOUT);
     }
 
     ReplicaStatus status(String name) throws IOException {
@@ -194,7 +194,7 @@ public final class NodeProcesses implements AutoCloseable {
 
     /** Waits for a condition. Fails after ten minutes, or if a process has ended. */
     void await(String what, Condition condition) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!holds(condition)) {
             if (System.nanoTime() > end || !running.values().stream().allMatch(Process::isAlive)) {
                 throw new IllegalStateException("waited in vain for " + what + "; see the logs in " + directory);

@@ -42,7 +42,7 @@ record MechanismStudy(List<ProtocolFactory> protocols) implements Study {
                         MechanismTrial.WRITE_MILLIS,
                         MechanismTrial.AFTERMATH_MILLIS,
                         -MechanismTrial.WINDOW.from(),
-                        MechanismTrial.PATIENCE_MILLIS / 1_000));
+                        MechanismTrial.TIMEOUT_MILLIS / 1_000));
     }
 
     @Override

@@ -30,7 +30,7 @@ final class MechanismTrial {
     static final long WRITE_MILLIS = 20;
     static final Window WINDOW = new Window("the change begins", -400, 200);
     static final long AFTERMATH_MILLIS = 400;
-    static final long PATIENCE_MILLIS = 10_000;
+    static final long TIMEOUT_MILLIS = 10_000;
     /** Outlasts every run. */
     private static final long FAULT_MILLIS = 600_000;
 
@@ -133,7 +133,7 @@ final class MechanismTrial {
         isChanging = true;
         CompletableFuture<Change.Result> result =
                 result(cluster.replica(caller).orElseThrow().reconfigure(next));
-        while (!result.isDone() && cluster.nowMillis() < began + PATIENCE_MILLIS) {
+        while (!result.isDone() && cluster.nowMillis() < began + TIMEOUT_MILLIS) {
             cluster.runFor(1);
         }
         Change.Result outcome = result.getNow(null);
@@ -144,7 +144,7 @@ final class MechanismTrial {
         cluster.runFor(AFTERMATH_MILLIS);
         Waits waits = new Waits(writes);
         long ended = cluster.nowMillis();
-        cluster.runUntil(() -> waits.longest(began, ended) != Measure.NEVER, PATIENCE_MILLIS);
+        cluster.runUntil(() -> waits.longest(began, ended) != Measure.NEVER, TIMEOUT_MILLIS);
         cluster.checkHistory();
         return Optional.of(new Run(
                 Map.of(

@@ -27,7 +27,7 @@ public final class TradeRecorder implements AutoCloseable {
             create table if not exists gap(position integer primary key, after_position, reason)""";
 
     /** The time for a node to admit this client. After that, the recorder waits out any outage. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Connection db;
 
@@ -44,7 +44,7 @@ public final class TradeRecorder implements AutoCloseable {
     public static void run(Path file, String... addresses) throws SQLException, InterruptedException {
         try (TradeRecorder recorder = new TradeRecorder(file);
                 Client<Exchange> exchange =
-                        Clients.to(addresses).deadline(PATIENCE).connect(Exchange.MACHINE)) {
+                        Clients.to(addresses).deadline(TIMEOUT).connect(Exchange.MACHINE)) {
             while (true) {
                 recorder.recordNext(exchange);
             }

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 final class LeaseUsers implements LifeSearch.Part {
     private static final Duration LEASE = Duration.ofSeconds(2);
     /** Some holders need several renewals. */
-    private static final int MOST_STEPS = 6;
+    private static final int MAX_STEPS = 6;
 
     private final List<Lease> granted = new ArrayList<>();
     private long highest;
@@ -75,7 +75,7 @@ final class LeaseUsers implements LifeSearch.Part {
         }
 
         private void ask() {
-            stepsLeft = rounds++ % MOST_STEPS;
+            stepsLeft = rounds++ % MAX_STEPS;
             request = lock.request(LEASE);
             var unused = request.thenAccept(granted::add);
         }

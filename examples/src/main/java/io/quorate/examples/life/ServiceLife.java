@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /** Runs {@code ./quorate sim --life}, and prints its results. */
 public final class ServiceLife {
     private static final Duration BETWEEN_LINES = Duration.ofSeconds(5);
-    private static final int MOST_NAMED_PAIRS = 10;
+    private static final int MAX_NAMED_PAIRS = 10;
 
     private final LifeSearch search;
 
@@ -78,7 +78,7 @@ public final class ServiceLife {
             out.println("all well: " + progress.line(reach));
             out.println("outcomes of calls and changes, and rare situations:");
             reach.situations().forEach((what, times) -> out.printf(Locale.ROOT, "  %-24s %,d%n", what, times));
-            if (!reach.missing().isEmpty() && reach.missing().size() <= MOST_NAMED_PAIRS) {
+            if (!reach.missing().isEmpty() && reach.missing().size() <= MAX_NAMED_PAIRS) {
                 out.println("never met: " + String.join(", ", reach.missing()));
             }
             out.println("go on with --from " + (from + reach.seeds()));

@@ -17,7 +17,7 @@ final class SharedLists {
     static final StateMachine<SharedLists> MACHINE =
             StateMachine.of(SharedLists::new).command(1, Rotate.class).with(2, Coordination.MACHINE);
 
-    private static final int MOST_LISTS = 3;
+    private static final int MAX_LISTS = 3;
 
     private final TreeMap<Long, List<Long>> byIndex = new TreeMap<>();
     private final ArrayDeque<List<Long>> byAge = new ArrayDeque<>();
@@ -29,11 +29,11 @@ final class SharedLists {
             if (!state.byAge.isEmpty()) {
                 state.checkOldest(context.index());
             }
-            if (state.byAge.size() == MOST_LISTS) {
+            if (state.byAge.size() == MAX_LISTS) {
                 state.byAge.remove();
                 state.byIndex.pollFirstEntry();
             }
-            List<Long> list = Arrays.asList(new Long[1 + (int) (context.index() % MOST_LISTS)]);
+            List<Long> list = Arrays.asList(new Long[1 + (int) (context.index() % MAX_LISTS)]);
             list.replaceAll(any -> context.index());
             state.byAge.add(list);
             state.byIndex.put(context.index(), list);

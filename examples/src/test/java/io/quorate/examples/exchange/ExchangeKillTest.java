@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ExchangeKillTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final String RECORDER = "recorder";
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     /** Each call of {@link #placeOrders} spans several snapshots, and the log keeps few entries before the newest one. */
     private static final int ORDERS = 1_000;
 
@@ -42,7 +42,7 @@ class ExchangeKillTest {
             quorate.snapshots { entries = 200, step = 100, margin-entries = 10 }
             quorate.clients.allow.anonymous = [Trade, Place, GetTotals]""");
 
-    private final ConditionFactory soon = await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10));
+    private final ConditionFactory soon = await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(10));
     private final String addresses = String.join(",", FreePorts.address(), FreePorts.address(), FreePorts.address());
     private final Map<String, Child> processes = new HashMap<>();
     private final Random random = new Random(1);
@@ -69,7 +69,7 @@ class ExchangeKillTest {
     @Test
     void theFileHasEachTradeOnce() throws Exception {
         start(NODES);
-        try (Client<Exchange> client = Clients.to(addresses).deadline(PATIENCE).connect(Exchange.MACHINE)) {
+        try (Client<Exchange> client = Clients.to(addresses).deadline(TIMEOUT).connect(Exchange.MACHINE)) {
             start(List.of(RECORDER));
             placeOrders(client).join();
             awaitEqualTotals(client);

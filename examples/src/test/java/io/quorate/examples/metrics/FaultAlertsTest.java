@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 class FaultAlertsTest {
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
     private static final int FAULT_MILLIS = 400_000;
 
     private SimCluster cluster;
@@ -57,7 +57,7 @@ class FaultAlertsTest {
 
     private void start(SimCluster started) {
         cluster = started;
-        assertThat(cluster.runUntil(cluster::converged, PATIENCE_MILLIS)).isTrue();
+        assertThat(cluster.runUntil(cluster::converged, TIMEOUT_MILLIS)).isTrue();
         scraped = new ScrapedCluster(cluster);
         samples = scraped.samples;
         watch(30);

@@ -79,8 +79,9 @@ class ProcedureAlertsTest {
         finish(leader().transferLeadership(NodeId.of(cluster.follower())));
     }
 
-    private void reconfigure(UnaryOperator<Configuration> wish) {
-        finish(leader().reconfigure(wish.apply(leader().status().configuration().orElseThrow())));
+    private void reconfigure(UnaryOperator<Configuration> request) {
+        finish(leader().reconfigure(
+                        request.apply(leader().status().configuration().orElseThrow())));
     }
 
     private boolean toleratesFailure(String node) {

@@ -23,7 +23,7 @@ final class ScrapedCluster {
     /** An application that is cheap enough for thousands of commands a second. */
     static final StateMachine<Count> COUNTER = StateMachine.of(Count::new).command(1, Add.class);
 
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
     private static final int LOAD_STEP_MILLIS = 10;
 
     final SimCluster sim;
@@ -101,7 +101,7 @@ final class ScrapedCluster {
     }
 
     void await(String what, BooleanSupplier done) {
-        assertThat(sim.runUntil(done, PATIENCE_MILLIS))
+        assertThat(sim.runUntil(done, TIMEOUT_MILLIS))
                 .as(() -> what + sim.statuses())
                 .isTrue();
     }

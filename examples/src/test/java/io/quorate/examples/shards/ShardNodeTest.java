@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class ShardNodeTest {
     private static final int GROUPS = 2;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final String address = FreePorts.address();
     private final Map<String, String> alone = Map.of("n1", address);
@@ -86,12 +86,12 @@ class ShardNodeTest {
             assertThat(node.isReady()).as("before any replica has started").isFalse();
             node.form(alone);
             node.place(alone);
-            await().atMost(PATIENCE).until(node::isReady);
+            await().atMost(TIMEOUT).until(node::isReady);
             keys.forEach(key -> client.of(key).propose(new Add(key, 1)).join().orThrow());
         }
         try (var node = node()) {
             node.place(Map.of("n2", FreePorts.address()));
-            await().atMost(PATIENCE).until(node::isReady);
+            await().atMost(TIMEOUT).until(node::isReady);
             for (int group = 0; group < GROUPS; group++) {
                 try (var client = Clients.to(address + "/" + group).connect(Counters.MACHINE)) {
                     for (String key : keys) {

@@ -38,7 +38,7 @@ class ShardOperationsTest {
 
     private final Map<String, String> list = new TreeMap<>();
     private final Map<String, ShardNode<Counters>> running = new TreeMap<>();
-    private Duration patience = Duration.ofSeconds(60);
+    private Duration timeout = Duration.ofSeconds(60);
 
     @TempDir
     private Path directory;
@@ -88,7 +88,7 @@ class ShardOperationsTest {
 
     private void placeUntil(Duration holdsFor, BooleanSupplier condition) {
         Awaitility.await()
-                .atMost(patience)
+                .atMost(timeout)
                 .during(holdsFor)
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> {
@@ -120,7 +120,7 @@ class ShardOperationsTest {
         placeUntil(Duration.ofSeconds(20), this::allReady);
         assertThat(servingVoters()).isLessThan(3 * GROUPS);
 
-        patience = Duration.ofMinutes(7);
+        timeout = Duration.ofMinutes(7);
         placeUntil(() -> servingVoters() == 3 * GROUPS);
         assertAllKeysAreThere();
     }

@@ -17,9 +17,9 @@ final class ClientLockTable extends LockTable {
     }
 
     @Override
-    protected List<HeldLock> page(String from, int skipped, int most) {
+    protected List<HeldLock> page(String from, int skipped, int max) {
         return HeldLocks.read(
-                decided(client.query(new HeldLocks(from, skipped, most)).join()));
+                decided(client.query(new HeldLocks(from, skipped, max)).join()));
     }
 
     @Override

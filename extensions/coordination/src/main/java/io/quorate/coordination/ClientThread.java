@@ -26,7 +26,7 @@ interface ClientThread {
     void callback(Runnable task);
 
     /** Blocks the caller until a future is done or the time is over. Keeps the interrupt flag for the caller. */
-    void await(Future<?> done, long mostMillis);
+    void await(Future<?> done, long maxMillis);
 
     /** Creates the future of a request for a lock, which depends on answers of a client. */
     default CompletableFuture<Lease> newGrant(Client<?> client, long leaseMillis) {
@@ -44,8 +44,8 @@ interface ClientThread {
     }
 
     /** Blocks the caller until a thread of {@link #newWorker} has ended or the time is over. */
-    default void join(Thread worker, long mostMillis) throws InterruptedException {
-        worker.join(mostMillis);
+    default void join(Thread worker, long maxMillis) throws InterruptedException {
+        worker.join(maxMillis);
     }
 
     /** False if the calendar of this machine says nothing about that of the cluster. */

@@ -19,22 +19,22 @@ final class GrantWatch implements Grants {
     private static final long LINGER_MILLIS = 1_000;
 
     private final Replica<CoordinationState> replica;
-    private final Chores chores;
+    private final PeriodicTasks tasks;
     private final Map<UUID, Consumer<Grant>> requests = new ConcurrentHashMap<>();
     private volatile CompletableFuture<Void> question = CompletableFuture.completedFuture(null);
     private volatile boolean abandoned;
     private long needed;
 
-    GrantWatch(Replica<CoordinationState> replica, Chores chores) {
+    GrantWatch(Replica<CoordinationState> replica, PeriodicTasks tasks) {
         this.replica = replica;
-        this.chores = chores;
+        this.tasks = tasks;
     }
 
     @Override
     public void add(String lock, UUID request, Consumer<Grant> listener) {
         requests.put(request, listener);
         if (question.isDone()) {
-            chores.wake(this);
+            tasks.wake(this);
         }
     }
 

@@ -5,13 +5,13 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /** Tells requests when they have got their locks. A request that misses this learns it from its next renewal. */
-interface Grants extends Chore {
+interface Grants extends PeriodicTask {
     /** Adds a request before it is proposed. Any thread may call the listener. */
     void add(String lock, UUID request, Consumer<Grant> listener);
 
     void remove(UUID request);
 
-    /** The grants always stay, but have work only for the requests among the other chores. */
+    /** The grants always stay, but have work only for the requests among the other tasks. */
     @Override
     default boolean isIdle() {
         return true;

@@ -20,15 +20,15 @@ import java.util.UUID;
  */
 record HeldLocks(String from, int skipped, int most) implements Query<CoordinationState, LinkedHashMap<Place, long[]>> {
     /** Together, these keep an answer below 1 MiB. */
-    private static final int MOST_LOCKS = 250;
+    private static final int MAX_LOCKS = 250;
 
-    private static final int MOST_CHARACTERS = 1_000;
+    private static final int MAX_CHARACTERS = 1_000;
 
     @Override
     public LinkedHashMap<Place, long[]> ask(CoordinationState state) {
         LinkedHashMap<Place, long[]> page = new LinkedHashMap<>();
         Optional<Place> next = state.firstFrom(from);
-        for (int seen = 0; next.isPresent() && page.size() < Math.min(most, MOST_LOCKS); seen++) {
+        for (int seen = 0; next.isPresent() && page.size() < Math.min(most, MAX_LOCKS); seen++) {
             Place place = next.get();
             if (seen >= skipped) {
                 page.put(new Place(cut(place.lock()), place.index()), numbers(state, place));
@@ -39,11 +39,11 @@ record HeldLocks(String from, int skipped, int most) implements Query<Coordinati
     }
 
     private static String cut(String name) {
-        if (name.length() <= MOST_CHARACTERS) {
+        if (name.length() <= MAX_CHARACTERS) {
             return name;
         }
-        boolean splitsPair = Character.isHighSurrogate(name.charAt(MOST_CHARACTERS - 1));
-        return name.substring(0, splitsPair ? MOST_CHARACTERS + 1 : MOST_CHARACTERS);
+        boolean splitsPair = Character.isHighSurrogate(name.charAt(MAX_CHARACTERS - 1));
+        return name.substring(0, splitsPair ? MAX_CHARACTERS + 1 : MAX_CHARACTERS);
     }
 
     private static long[] numbers(CoordinationState state, Place place) {

@@ -20,8 +20,8 @@ public final class Leadership implements AutoCloseable {
     /** Limits the entries in the log if a task returns immediately. */
     private static final long PAUSE_MILLIS = 1_000;
 
-    static final long MOST_CLOSE_MILLIS = 10_000;
-    private static final int MOST_LOGGED_CHARACTERS = 100;
+    static final long MAX_CLOSE_MILLIS = 10_000;
+    private static final int MAX_LOGGED_CHARACTERS = 100;
 
     private final Coordination coordination;
     private final String role;
@@ -29,7 +29,7 @@ public final class Leadership implements AutoCloseable {
     /** Guards the fields. The application could block the monitor of this object. */
     private final Object guard = new Object();
 
-    private final Chore chore = new Candidacy();
+    private final PeriodicTask candidacy = new Candidacy();
     private Optional<RenewedLease> lease = Optional.empty();
     private Optional<Worker> worker = Optional.empty();
     /** The time of the next request. */
@@ -50,11 +50,11 @@ public final class Leadership implements AutoCloseable {
     }
 
     void begin() {
-        coordination.chores().add(chore);
+        coordination.tasks().add(candidacy);
     }
 
     /** Requests the role, runs the task, and requests the role again. */
-    private final class Candidacy implements Chore {
+    private final class Candidacy implements PeriodicTask {
         @Override
         public void step(long now) {
             synchronized (guard) {
@@ -62,7 +62,7 @@ public final class Leadership implements AutoCloseable {
                     attend(lease.get(), now);
                 } else if (!closed && now - next >= 0) {
                     lease = Optional.of(coordination.compete("role/" + role, LEASE));
-                    coordination.chores().wakeAfter(lease.get().granted(), this);
+                    coordination.tasks().wakeAfter(lease.get().granted(), this);
                 }
             }
         }
@@ -108,7 +108,7 @@ public final class Leadership implements AutoCloseable {
     }
 
     private String shortName() {
-        return role.length() > MOST_LOGGED_CHARACTERS ? role.substring(0, MOST_LOGGED_CHARACTERS) + "..." : role;
+        return role.length() > MAX_LOGGED_CHARACTERS ? role.substring(0, MAX_LOGGED_CHARACTERS) + "..." : role;
     }
 
     /** A callback thread interrupts the task, because an interrupt closes the channel that the task uses, and may block. */
@@ -184,13 +184,13 @@ public final class Leadership implements AutoCloseable {
      */
     @Override
     public void close() {
-        close(MOST_CLOSE_MILLIS);
+        close(MAX_CLOSE_MILLIS);
     }
 
-    void close(long mostMillis) {
+    void close(long maxMillis) {
         stop().ifPresent(thread -> {
             try {
-                coordination.thread().join(thread, Math.max(1, mostMillis));
+                coordination.thread().join(thread, Math.max(1, maxMillis));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -83,9 +83,9 @@ final class RealClientThread implements ClientThread {
     }
 
     @Override
-    public void await(Future<?> done, long mostMillis) {
+    public void await(Future<?> done, long maxMillis) {
         boolean interrupted = false;
-        long end = millis() + mostMillis;
+        long end = millis() + maxMillis;
         while (!done.isDone() && millis() - end < 0) {
             try {
                 done.get(end - millis(), TimeUnit.MILLISECONDS);

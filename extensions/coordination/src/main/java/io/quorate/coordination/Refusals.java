@@ -22,7 +22,7 @@ final class Refusals {
      * The retries through a wrapper around a remote client, which take about 3 s. Its {@code Dropped} may be its own, or a
      * final refusal of a node, as for a missing right. A replica has no such refusals.
      */
-    private static final int MOST_UNMARKED = 30;
+    private static final int MAX_UNMARKED = 30;
 
     private Refusals() {}
 
@@ -87,7 +87,7 @@ final class Refusals {
         if (hasEnded(health)) {
             return Optional.of("this replica does not serve clients any more: " + health);
         }
-        boolean lasts = unmarked > MOST_UNMARKED && !(client instanceof Replica);
+        boolean lasts = unmarked > MAX_UNMARKED && !(client instanceof Replica);
         String hint = lock.length() > LONG_NAME ? ". If " + UNFIT + ", choose another one" : "";
         return outcome instanceof Outcome.Dropped<?> dropped && (lasts || isForGood(dropped, client))
                 ? Optional.of("the request for the lock was refused: " + dropped.reason() + hint)

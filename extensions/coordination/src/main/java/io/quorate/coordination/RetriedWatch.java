@@ -23,7 +23,7 @@ import java.util.function.Consumer;
  * @param <B> the answer to a barrier
  * @param <T> the result
  */
-abstract class RetriedWatch<B, T> implements Chore {
+abstract class RetriedWatch<B, T> implements PeriodicTask {
     /** Counts sweeps, because the clock of a test cluster stands still while a test waits. */
     private record Pause(AtomicLong sweepsLeft, CompletableFuture<Void> end) {}
 
@@ -68,7 +68,7 @@ abstract class RetriedWatch<B, T> implements Chore {
     final CompletableFuture<T> begin() {
         CompletionStage<T> end = result;
         end.whenComplete((value, failure) -> pending.cancel(false));
-        owner.chores().add(this); // After a close, the first step fails the watch instead.
+        owner.tasks().add(this); // After a close, the first step fails the watch instead.
         after(firstRead, outcome -> {
             if (outcome instanceof Outcome.Decided) {
                 outcome.orThrow().ifPresentOrElse(this::answeredAtOnce, this::follow);
@@ -102,11 +102,11 @@ abstract class RetriedWatch<B, T> implements Chore {
     }
 
     final void afterPause(long millis, Runnable next) {
-        if (millis < Chores.SWEEP_MILLIS) {
+        if (millis < PeriodicTasks.SWEEP_MILLIS) {
             next.run();
         } else {
             CompletableFuture<Void> end = new CompletableFuture<>();
-            pause = Optional.of(new Pause(new AtomicLong(millis / Chores.SWEEP_MILLIS), end));
+            pause = Optional.of(new Pause(new AtomicLong(millis / PeriodicTasks.SWEEP_MILLIS), end));
             after(end, nothing -> next.run());
         }
     }

@@ -48,8 +48,8 @@ final class TestClusterThread implements ClientThread {
     }
 
     @Override
-    public void await(Future<?> done, long mostMillis) {
-        process.await(done::isDone, mostMillis);
+    public void await(Future<?> done, long maxMillis) {
+        process.await(done::isDone, maxMillis);
     }
 
     /** No leap of the clock may pass both the loss of a lease, at 90 %, and its end. */
@@ -70,8 +70,8 @@ final class TestClusterThread implements ClientThread {
     }
 
     @Override
-    public void join(Thread worker, long mostMillis) {
-        process.await(() -> !worker.isAlive(), mostMillis);
+    public void join(Thread worker, long maxMillis) {
+        process.await(() -> !worker.isAlive(), maxMillis);
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Repeats a command that gives up a place until it is decided, or until the place has probably expired. */
-final class Withdrawal implements Chore {
+final class Withdrawal implements PeriodicTask {
     /** The default deadline of a request. */
     private static final long OVERDUE_MILLIS = 5_000;
 
@@ -48,12 +48,12 @@ final class Withdrawal implements Chore {
     @Override
     public void step(long now) {
         Optional<CompletableFuture<? extends Outcome<?>>> done = answer.filter(CompletableFuture::isDone);
-        if (coordination.chores().isClosed() || (done.isPresent() && isLast(done.get(), now))) {
+        if (coordination.tasks().isClosed() || (done.isPresent() && isLast(done.get(), now))) {
             over.complete(null);
         } else if (!isDone() && (answer.isEmpty() || done.isPresent()) && now - next >= 0) {
             next = now + Refusals.RETRY_MILLIS;
             answer = Optional.of(Refusals.propose(history, command));
-            coordination.chores().wakeAfter(answer.get(), this);
+            coordination.tasks().wakeAfter(answer.get(), this);
         }
     }
 

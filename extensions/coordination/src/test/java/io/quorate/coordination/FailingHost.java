@@ -91,7 +91,7 @@ final class FailingHost implements ClientThread {
     }
 
     @Override
-    public void await(Future<?> done, long mostMillis) {
-        thread.await(done, mostMillis);
+    public void await(Future<?> done, long maxMillis) {
+        thread.await(done, maxMillis);
     }
 }

@@ -129,7 +129,7 @@ class LeaseCallbacksTest {
                 }
                 misbehaved.get();
                 CompletableFuture<?> later = node.counter("orders").add(1);
-                Outcome<Long> refused = new Outcome.Overloaded<>(Callbacks.MOST_WAITING, Callbacks.MOST_WAITING);
+                Outcome<Long> refused = new Outcome.Overloaded<>(Callbacks.MAX_WAITING, Callbacks.MAX_WAITING);
                 while (!refused.equals(node.counter("orders").add(1).getNow(null))) {
                     Thread.onSpinWait();
                 }

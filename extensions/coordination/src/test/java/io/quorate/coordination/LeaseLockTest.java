@@ -167,7 +167,7 @@ class LeaseLockTest {
                         .isFalse();
                 held = lease.held();
             }
-            slow.advance(Chores.SWEEP_MILLIS);
+            slow.advance(PeriodicTasks.SWEEP_MILLIS);
             assertThat(lease.lost().toCompletableFuture().isDone()).isEqualTo(!held);
             losses += held ? 0 : 1;
         }
@@ -259,7 +259,7 @@ class LeaseLockTest {
         Lease lease = granted(lock.request(Duration.ofDays(30)));
         lease.close();
         node.advance(2_000);
-        assertThat(((Chore) lease).isDone()).isTrue();
+        assertThat(((PeriodicTask) lease).isDone()).isTrue();
         assertThat(node.questions())
                 .as("the replica has no work for an idle client")
                 .isZero();

@@ -35,8 +35,8 @@ class LockHandOverTest {
         }
 
         @Override
-        public void await(Future<?> done, long mostMillis) {
-            cluster.runUntil(done::isDone, mostMillis);
+        public void await(Future<?> done, long maxMillis) {
+            cluster.runUntil(done::isDone, maxMillis);
         }
     }
 

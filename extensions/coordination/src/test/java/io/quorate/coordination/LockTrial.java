@@ -23,7 +23,7 @@ import java.util.concurrent.Future;
 final class LockTrial {
     private static final int CLIENTS_PER_NODE = 2;
     private static final long HORIZON_MILLIS = 20_000;
-    private static final long PATIENCE_MILLIS = 120_000;
+    private static final long TIMEOUT_MILLIS = 120_000;
 
     final SimCluster cluster;
     private final Randomness random;
@@ -88,7 +88,7 @@ final class LockTrial {
         }
 
         @Override
-        public void await(Future<?> done, long mostMillis) {
+        public void await(Future<?> done, long maxMillis) {
             throw new UnsupportedOperationException("these clients only end with their process");
         }
 
@@ -203,7 +203,7 @@ final class LockTrial {
         isCalm = true;
         processes.values().forEach(process -> process.leases.forEach(Lease::close));
         int clients = cluster.names().size() * CLIENTS_PER_NODE;
-        long end = cluster.nowMillis() + PATIENCE_MILLIS;
+        long end = cluster.nowMillis() + TIMEOUT_MILLIS;
         while (grants.size() < clients) {
             if (cluster.nowMillis() > end) {
                 throw new AssertionError("some clients never got the lock again: " + grants + cluster.statuses());

@@ -56,7 +56,7 @@ final class LostHistoryTrial {
 
     private static final int WORKERS = 3;
     private static final long LEASE_MILLIS = 2_000;
-    private static final long PATIENCE_MILLIS = 60_000;
+    private static final long TIMEOUT_MILLIS = 60_000;
 
     private record Holding(String lock, int losses) {}
 
@@ -253,7 +253,7 @@ final class LostHistoryTrial {
 
     private void await(String what, BooleanSupplier done) {
         for (long waited = 0; !done.getAsBoolean(); waited += 10) {
-            if (waited > PATIENCE_MILLIS) {
+            if (waited > TIMEOUT_MILLIS) {
                 throw new AssertionError("no " + what + " after " + story + ": "
                         + users.stream().map(user -> user.client.health()).toList() + cluster.statuses());
             }

@@ -21,9 +21,9 @@ import java.util.concurrent.CompletionStage;
  */
 final class RemoteLockTrial {
     private static final int WORKERS = 3;
-    private static final int MOST_FAULTS = 8;
+    private static final int MAX_FAULTS = 8;
     private static final long HORIZON_MILLIS = 9_000;
-    private static final long PATIENCE_MILLIS = 120_000;
+    private static final long TIMEOUT_MILLIS = 120_000;
 
     private final long seed;
     private final SimCluster cluster;
@@ -53,7 +53,7 @@ final class RemoteLockTrial {
         for (int i = 0; i < WORKERS; i++) {
             startWorker();
         }
-        random.some(FaultPlan.of(seed, cluster.names(), HORIZON_MILLIS, false), (int) random.below(MOST_FAULTS))
+        random.some(FaultPlan.of(seed, cluster.names(), HORIZON_MILLIS, false), (int) random.below(MAX_FAULTS))
                 .forEach(fault -> cluster.at(fault.atMillis(), () -> cluster.begin(fault)));
         for (long left = random.below(4); left > 0; left--) {
             cluster.at(random.between(1_000, HORIZON_MILLIS - 1), this::disturbHolder);
@@ -63,7 +63,7 @@ final class RemoteLockTrial {
         isCalm = true;
         served.clear();
         while (!served.containsAll(workers)) {
-            if (cluster.nowMillis() > HORIZON_MILLIS + PATIENCE_MILLIS) {
+            if (cluster.nowMillis() > HORIZON_MILLIS + TIMEOUT_MILLIS) {
                 throw new AssertionError("only " + served.size() + " workers got the lock again" + cluster.statuses());
             }
             runFor(100);

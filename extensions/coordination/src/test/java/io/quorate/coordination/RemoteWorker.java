@@ -53,7 +53,7 @@ final class RemoteWorker implements VirtualClientThread {
     }
 
     @Override
-    public void await(Future<?> done, long mostMillis) {
+    public void await(Future<?> done, long maxMillis) {
         throw new UnsupportedOperationException("a worker only ends with its process");
     }
 }

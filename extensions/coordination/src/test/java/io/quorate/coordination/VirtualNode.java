@@ -201,8 +201,8 @@ final class VirtualNode implements VirtualClientThread {
     }
 
     @Override
-    public void await(Future<?> done, long mostMillis) {
-        for (long end = now + mostMillis; !done.isDone() && now < end; ) {
+    public void await(Future<?> done, long maxMillis) {
+        for (long end = now + maxMillis; !done.isDone() && now < end; ) {
             advance(1);
         }
     }

@@ -105,7 +105,7 @@ class ClientAutoConfigurationTest extends StarterCase {
 
     @Test
     void aClientConnectsThroughTheDialerBean() {
-        Dialer other = (node, patience) -> {
+        Dialer other = (node, timeout) -> {
             throw new Dialer.RefusedException("another transport");
         };
         for (var runner : List.of(client(), client().withUserConfiguration(MachineWithPart.class))) {

@@ -8,7 +8,7 @@ import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.internal.data.AdminHint;
 import io.quorate.internal.data.DirectoryId;
 import io.quorate.internal.peers.PeerReports;
-import io.quorate.internal.wire.RuntimeMessage.Standing;
+import io.quorate.internal.wire.RuntimeMessage.ProgressReport;
 import io.quorate.spi.Hello;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,11 +53,11 @@ public record NodeDiagnostics(
             if (DirectoryId.of(member).equals(DirectoryId.of(me))) {
                 compareAddress(configuration, member, me.address());
             } else {
-                Optional<Standing> standing = peerReports.standing(member);
+                Optional<ProgressReport> progressReport = peerReports.progressReport(member);
                 others.add(new NodeView.Other(
                         member.id(),
-                        standing.isPresent(),
-                        standing.map(Standing::held).orElse(0L)));
+                        progressReport.isPresent(),
+                        progressReport.map(ProgressReport::held).orElse(0L)));
                 peerReports.address(member).ifPresent(says -> compareAddress(configuration, member, says));
             }
         }

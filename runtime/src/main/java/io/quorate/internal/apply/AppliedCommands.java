@@ -19,7 +19,7 @@ import java.util.TreeMap;
  */
 public final class AppliedCommands {
     /** The limit on the memory for exceptions. Above it, the oldest are forgotten. */
-    private static final long MOST_BYTES = 8 << 20;
+    private static final long MAX_BYTES = 8 << 20;
 
     /** The approximate memory for an exception, in addition to its command. */
     private static final long OVERHEAD = 128;
@@ -79,7 +79,7 @@ public final class AppliedCommands {
             exceptions.put(index, command);
             bytes += size(command);
         });
-        while (!exceptions.isEmpty() && (bytes > MOST_BYTES || exceptions.firstKey() <= base)) {
+        while (!exceptions.isEmpty() && (bytes > MAX_BYTES || exceptions.firstKey() <= base)) {
             Map.Entry<Long, Optional<byte[]>> oldest = exceptions.pollFirstEntry();
             bytes -= size(oldest.getValue());
             begin = Math.max(begin, oldest.getKey());

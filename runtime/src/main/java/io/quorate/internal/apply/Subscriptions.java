@@ -29,14 +29,14 @@ public final class Subscriptions {
     private static final long PAUSE_TICKS = Ticks.ofMillis(1_000);
 
     /** The limit on subscribers that work at the same time, each on its own thread. Further ones wait for their turn. */
-    private static final int MOST_BUSY = 4_096;
+    private static final int MAX_BUSY = 4_096;
 
     /** The memory for all blocks. Each new block gets a part of the rest, because a subscriber may keep it for ever. */
     private static final int BUDGET_BYTES = 16 << 20;
 
     private static final int PARTS_OF_BUDGET = 16;
     /** The size of a block if the budget is used up. So blocked subscribers cannot stop the others. */
-    private static final int LEAST_BYTES = 8 << 10;
+    private static final int MIN_BYTES = 8 << 10;
 
     private final NodeId self;
     private final CommandFormat commands;
@@ -118,8 +118,8 @@ public final class Subscriptions {
     private final class ToPuller extends Delivery {
         private final Puller puller;
 
-        ToPuller(long after, int mostBytes, Puller puller) {
-            super(after, puller.getClass(), loop, mostBytes);
+        ToPuller(long after, int maxBytes, Puller puller) {
+            super(after, puller.getClass(), loop, maxBytes);
             this.puller = puller;
         }
 
@@ -139,7 +139,7 @@ public final class Subscriptions {
     private abstract class Delivery implements Subscription {
         private final Class<?> receiver;
         private final Executor lane;
-        private final int mostBytes;
+        private final int maxBytes;
         /** The last index that the receiver does not need any more. Its lane changes it during a task. */
         volatile long after;
         /** True from the wait for a thread until the end of the task. */
@@ -149,11 +149,11 @@ public final class Subscriptions {
         long notBefore;
         volatile boolean isClosed;
 
-        Delivery(long after, Class<?> receiver, Executor lane, int mostBytes) {
+        Delivery(long after, Class<?> receiver, Executor lane, int maxBytes) {
             this.after = after;
             this.receiver = receiver;
             this.lane = lane;
-            this.mostBytes = mostBytes;
+            this.maxBytes = maxBytes;
         }
 
         abstract void deliver(AppliedCommands.Part part);
@@ -177,8 +177,8 @@ public final class Subscriptions {
         }
 
         int blockBudget() {
-            long share = Math.max(LEAST_BYTES, (BUDGET_BYTES - heldBytes) / PARTS_OF_BUDGET);
-            return (int) Math.min(share, mostBytes);
+            long share = Math.max(MIN_BYTES, (BUDGET_BYTES - heldBytes) / PARTS_OF_BUDGET);
+            return (int) Math.min(share, maxBytes);
         }
 
         /** Runs a task on the lane of the receiver. */
@@ -259,7 +259,7 @@ public final class Subscriptions {
 
     /** Begins the tasks for which there is a thread. Only one reads from disk at a time, so writes wait for one read. */
     private void startWaiting() {
-        while (busy < MOST_BUSY && !waitingForThread.isEmpty()) {
+        while (busy < MAX_BUSY && !waitingForThread.isEmpty()) {
             Delivery next = waitingForThread.remove();
             busy++;
             if (!next.beginsFromMemory()) {
@@ -294,8 +294,8 @@ public final class Subscriptions {
     }
 
     /** Asks for the next applied entries after an index, once. Any thread may call this. */
-    public Subscription pull(long after, int mostBytes, Puller puller) {
-        return open(new ToPuller(after, mostBytes, puller));
+    public Subscription pull(long after, int maxBytes, Puller puller) {
+        return open(new ToPuller(after, maxBytes, puller));
     }
 
     private Subscription open(Delivery added) {

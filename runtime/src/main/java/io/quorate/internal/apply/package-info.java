@@ -36,7 +36,7 @@
  *
  * <h2>Versions of the application</h2>
  *
- * <p>The application has versions of its own. Members report the newest one that they know ({@code Standing}). When all
+ * <p>The application has versions of its own. Members report the newest one that they know ({@code ProgressReport}). When all
  * members have it, the leader writes the switch to the log ({@code VersionSwitch}). A replica sends a command of this
  * version only after it has applied the switch. The command therefore follows the switch in the log, also after a
  * change of the leader.

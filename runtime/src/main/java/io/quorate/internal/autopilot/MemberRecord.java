@@ -10,7 +10,7 @@ final class MemberRecord {
     static final long STEADY_TICKS = Ticks.ofMillis(10_000);
 
     /** So a preference waits for about ten minutes at most. */
-    private static final int MOST_DOUBLINGS = 6;
+    private static final int MAX_DOUBLINGS = 6;
 
     /** The time since the last report. */
     private long silent;
@@ -63,22 +63,22 @@ final class MemberRecord {
      * Lets time pass.
      *
      * @param isBlamed false if a member that is stuck shares its trouble with all that could replace it
-     * @param most the limit on the useless time
+     * @param max the limit on the useless time
      */
-    void count(Use use, boolean isFit, boolean isBlamed, long ticks, long most) {
+    void count(Use use, boolean isFit, boolean isBlamed, long ticks, long max) {
         boolean isSilent = use == Use.SILENT;
         silent = isSilent ? Math.max(silent + ticks, Math.min(ticks, 1) * Usability.REPORT_TICKS) : 0;
         heard = isSilent ? 0 : heard + ticks;
-        useless = Math.min(most, useless);
+        useless = Math.min(max, useless);
         if (use == Use.RECOVERING) {
             recovering += ticks;
         } else if (use == Use.USABLE) {
             recovering = 0;
             useless = Math.max(0, useless - 2 * ticks);
             good += ticks;
-            relapses = good > 2 * (STEADY_TICKS << MOST_DOUBLINGS) ? 0 : relapses;
+            relapses = good > 2 * (STEADY_TICKS << MAX_DOUBLINGS) ? 0 : relapses;
         } else {
-            useless = Math.min(most, Math.max(silent, useless + (isBlamed ? ticks : 0)));
+            useless = Math.min(max, Math.max(silent, useless + (isBlamed ? ticks : 0)));
             if (isSilent || ticks > 0) { // An election makes all members look stuck for a moment.
                 relapse();
             }
@@ -88,7 +88,7 @@ final class MemberRecord {
 
     private void relapse() {
         if (good > 0 && isSteady()) {
-            relapses = Math.min(relapses + 1, MOST_DOUBLINGS + 1);
+            relapses = Math.min(relapses + 1, MAX_DOUBLINGS + 1);
         }
         good = 0;
     }

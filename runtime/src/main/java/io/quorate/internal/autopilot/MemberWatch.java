@@ -72,14 +72,14 @@ final class MemberWatch {
                     isFit(member, links),
                     use != Use.STUCK || worksElsewhere || !configuration.isVoter(member.id()),
                     ticks,
-                    mostUselessTicks());
+                    maxUselessTicks());
             next.put(DirectoryId.of(member), record);
         }
         records = next;
     }
 
     /** A process that ends is of no use a moment before it is silent. It must count as dead, and not as useless. */
-    long mostUselessTicks() {
+    long maxUselessTicks() {
         return settings.replaceAfterTicks() + Usability.REPORT_TICKS;
     }
 
@@ -155,7 +155,7 @@ final class MemberWatch {
         Use use = usability.of(member);
         if (record.silentTicks() >= settings.replaceAfterTicks()) {
             return Condition.DEAD;
-        } else if (record.uselessTicks() >= mostUselessTicks() && use != Use.USABLE && use != Use.RECOVERING) {
+        } else if (record.uselessTicks() >= maxUselessTicks() && use != Use.USABLE && use != Use.RECOVERING) {
             return use == Use.STUCK ? Condition.STUCK : Condition.USELESS;
         } else if (!isFit(member, links)) {
             return Condition.UNFIT;

@@ -78,7 +78,7 @@ record Outlook(
         MemberRecord record = watch.of(member.member());
         Use use = watch.use(member.member());
         long untilDead = replaceAfterTicks - record.silentTicks();
-        long untilUseless = watch.mostUselessTicks() - record.uselessTicks();
+        long untilUseless = watch.maxUselessTicks() - record.uselessTicks();
         boolean isSilent = use == Use.SILENT && untilDead <= untilUseless;
         String fact = member.id()
                 + (isSilent
@@ -130,8 +130,8 @@ record Outlook(
         } else if (told.get().priority() == 0 && now.voters().stream().anyMatch(told.get()::collidesWith)) {
             lines.add(node.id()
                     + " cannot replace a voter, because it has the priority 0; raise that, or start a standby");
-        } else if (now.standbys().size() >= Rules.MOST_STANDBYS) {
-            lines.add(node.id() + " is not added, because the limit is " + Rules.MOST_STANDBYS + " standbys");
+        } else if (now.standbys().size() >= Rules.MAX_STANDBYS) {
+            lines.add(node.id() + " is not added, because the limit is " + Rules.MAX_STANDBYS + " standbys");
         }
     }
 

@@ -14,7 +14,7 @@ final class Profiles {
     /** Three reports may be lost. */
     private static final int FRESH_TICKS = Ticks.ofMillis(2_000);
     /** Any program that may connect can invent names. */
-    private static final int MOST = 256;
+    private static final int MAX = 256;
 
     private record Told(Profile profile, long at) {}
 
@@ -26,10 +26,10 @@ final class Profiles {
     }
 
     void heard(Hello from, Profile profile) {
-        if (told.size() >= MOST) {
+        if (told.size() >= MAX) {
             told.values().removeIf(old -> now - old.at > FRESH_TICKS);
         }
-        if (told.size() < MOST || told.containsKey(DirectoryId.of(from))) {
+        if (told.size() < MAX || told.containsKey(DirectoryId.of(from))) {
             told.put(DirectoryId.of(from), new Told(profile, now));
         }
     }

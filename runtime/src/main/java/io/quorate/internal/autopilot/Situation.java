@@ -63,8 +63,8 @@ record Situation(
             return condition == other;
         }
 
-        boolean mayVote(Condition least) {
-            return priority > 0 && condition.compareTo(least) >= 0;
+        boolean mayVote(Condition min) {
+            return priority > 0 && condition.compareTo(min) >= 0;
         }
 
         /** True if a configuration cannot have both nodes. */

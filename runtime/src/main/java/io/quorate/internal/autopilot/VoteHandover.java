@@ -103,7 +103,7 @@ final class VoteHandover {
     }
 
     private boolean hasReported(Member voter, Configuration present) {
-        return reports.standing(voter)
+        return reports.progressReport(voter)
                 .filter(report -> report.held() >= present.id())
                 .isPresent();
     }

@@ -30,9 +30,9 @@ final class DonorWindow {
      * Adapts the size to the time of an answer.
      *
      * @param position the number of open requests when this one was made, including it
-     * @param most the size to which this answer may open the window beyond the usual one
+     * @param max the size to which this answer may open the window beyond the usual one
      */
-    void measured(long ticks, long position, int most) {
+    void measured(long ticks, long position, int max) {
         fastest = Math.min(fastest, ticks);
         waited = ticks - fastest;
         if (waited > QUEUED_TICKS) {
@@ -40,8 +40,8 @@ final class DonorWindow {
             // answer.
             fastest = size > USUAL ? fastest : ticks;
             size--;
-        } else if (isQuick() && position >= size && size < most) {
-            size = Math.min(2 * size, most);
+        } else if (isQuick() && position >= size && size < max) {
+            size = Math.min(2 * size, max);
         }
         size = Math.max(size, USUAL);
     }

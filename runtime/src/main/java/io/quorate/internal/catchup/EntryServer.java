@@ -4,8 +4,8 @@ import io.quorate.api.NodeId;
 import io.quorate.internal.data.KnownLeader;
 import io.quorate.internal.log.EntryLoader;
 import io.quorate.internal.wire.RuntimeMessage;
-import io.quorate.internal.wire.RuntimeMessage.Ranges;
-import io.quorate.internal.wire.RuntimeMessage.Want;
+import io.quorate.internal.wire.RuntimeMessage.FetchRequest;
+import io.quorate.internal.wire.RuntimeMessage.FetchResponse;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.logging.GuardedLogger;
@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  */
 public final class EntryServer {
     private static final GuardedLogger LOG = new GuardedLogger(EntryServer.class);
-    private static final int MOST_WANTS = 4;
+    private static final int MAX_REQUESTS = 4;
 
     private final EntryLoader entries;
     private final int maxBytes;
@@ -32,7 +32,7 @@ public final class EntryServer {
     private final BiConsumer<NodeId, RuntimeMessage> tell;
     private final Consumer<NodeId> offerSnapshot;
     /** The open requests of each learner by first entry. The learner that was served last comes last. */
-    private final Map<NodeId, TreeMap<Long, Want>> wants = new LinkedHashMap<>();
+    private final Map<NodeId, TreeMap<Long, FetchRequest>> requests = new LinkedHashMap<>();
     /** The leadership that each learner was told last. */
     private final Map<NodeId, KnownLeader> lastTold = new TreeMap<>();
 
@@ -70,17 +70,17 @@ public final class EntryServer {
      * Adds the request of a member. If the member has too many open requests, the one with the lowest index is dropped.
      *
      * @param from the member
-     * @param want the requested entries
+     * @param request the requested entries
      */
-    public void want(NodeId from, Want want) {
-        if (want.first() < 1 || want.last() < want.first()) {
+    public void request(NodeId from, FetchRequest request) {
+        if (request.first() < 1 || request.last() < request.first()) {
             return;
         }
-        TreeMap<Long, Want> open = wants.computeIfAbsent(from, node -> new TreeMap<>());
-        open.put(want.first(), want);
+        TreeMap<Long, FetchRequest> open = requests.computeIfAbsent(from, node -> new TreeMap<>());
+        open.put(request.first(), request);
         // A new request may come from another epoch or a restarted process, which does not know the leader.
         lastTold.remove(from);
-        if (open.size() > MOST_WANTS) {
+        if (open.size() > MAX_REQUESTS) {
             open.pollFirstEntry();
         }
     }
@@ -91,7 +91,7 @@ public final class EntryServer {
      * @param others the nodes that may send requests
      */
     public void only(Collection<NodeId> others) {
-        wants.keySet().retainAll(others);
+        requests.keySet().retainAll(others);
         lastTold.keySet().retainAll(others);
     }
 
@@ -105,16 +105,16 @@ public final class EntryServer {
     public void turn(long held, long base, KnownLeader leadership) {
         if (base > this.base && base > this.held && this.held > 0) {
             // This replica has loaded a snapshot. Other donors have answered the waiting requests long ago.
-            wants.clear();
+            requests.clear();
         }
         this.held = held;
         this.base = base;
         this.leadership = leadership;
-        if (wants.isEmpty()) {
+        if (requests.isEmpty()) {
             return;
         }
         serve();
-        wants.forEach((asker, open) -> {
+        requests.forEach((asker, open) -> {
             if (!open.isEmpty() && !leadership.equals(lastTold.get(asker))) {
                 give(asker, EntryRange.EMPTY);
             }
@@ -123,7 +123,7 @@ public final class EntryServer {
 
     /** True if a learner waits for entries that are not decided here yet. */
     public boolean awaitsDecisions() {
-        return !wants.isEmpty() && wants.values().stream().anyMatch(open -> open.higherKey(held) != null);
+        return !requests.isEmpty() && requests.values().stream().anyMatch(open -> open.higherKey(held) != null);
     }
 
     /** Forgets the leader, because this replica has entered the next epoch. An answer may still be under way. */
@@ -133,7 +133,7 @@ public final class EntryServer {
 
     private void serve() {
         while (!reading && rate.isOpenForEntries()) {
-            Optional<NodeId> next = wants.entrySet().stream()
+            Optional<NodeId> next = requests.entrySet().stream()
                     .filter(entry ->
                             !entry.getValue().isEmpty() && entry.getValue().firstKey() <= held)
                     .map(Map.Entry::getKey)
@@ -141,43 +141,43 @@ public final class EntryServer {
             if (next.isEmpty()) {
                 return;
             }
-            TreeMap<Long, Want> open = wants.remove(next.get());
-            wants.put(next.get(), open);
+            TreeMap<Long, FetchRequest> open = requests.remove(next.get());
+            requests.put(next.get(), open);
             answer(next.get(), open.pollFirstEntry().getValue());
         }
     }
 
-    private void answer(NodeId asker, Want want) {
-        if (want.first() <= base) {
+    private void answer(NodeId asker, FetchRequest request) {
+        if (request.first() <= base) {
             // The learner needs a snapshot. Its choice of donors depends on the leader.
             offerSnapshot.accept(asker);
             give(asker, EntryRange.EMPTY);
             return;
         }
         reading = true;
-        long before = want.first() - 1;
-        if (want.before() != 0 && before > base) {
-            entries.block(before, before, 1, found -> compare(asker, want, found.round(0)));
+        long before = request.first() - 1;
+        if (request.before() != 0 && before > base) {
+            entries.block(before, before, 1, found -> compare(asker, request, found.round(0)));
             return;
         }
         // Each short answer would cost the learner a round trip, so even large blocks are joined.
-        entries.blocks(want.first(), Math.min(want.last(), held), maxBytes, blocks -> {
+        entries.blocks(request.first(), Math.min(request.last(), held), maxBytes, blocks -> {
             EntryBlock found = blocks.size() == 1 ? blocks.get(0) : EntryBlock.joined(blocks);
             reading = false;
             rate.take(found.size());
-            give(asker, EntryRange.of(want.first(), found));
+            give(asker, EntryRange.of(request.first(), found));
             serve();
         });
     }
 
     /** Answers only a learner that has the same history. The log may begin later now than when the answer began. */
-    private void compare(NodeId asker, Want want, long round) {
+    private void compare(NodeId asker, FetchRequest request, long round) {
         reading = false;
-        TreeMap<Long, Want> open = wants.getOrDefault(asker, new TreeMap<>());
-        if (round == want.before()) {
-            open.putIfAbsent(want.first(), new Want(want.first(), want.last()));
+        TreeMap<Long, FetchRequest> open = requests.getOrDefault(asker, new TreeMap<>());
+        if (round == request.before()) {
+            open.putIfAbsent(request.first(), new FetchRequest(request.first(), request.last()));
         } else {
-            LOG.warn("{} has another entry {} than this replica, so it gets none after it", asker, want.first() - 1);
+            LOG.warn("{} has another entry {} than this replica, so it gets none after it", asker, request.first() - 1);
         }
         serve();
     }
@@ -185,6 +185,7 @@ public final class EntryServer {
     private void give(NodeId asker, EntryRange entries) {
         lastTold.put(asker, leadership);
         tell.accept(
-                asker, new Ranges(held, leadership.leader(), leadership.round().number(), entries));
+                asker,
+                new FetchResponse(held, leadership.leader(), leadership.round().number(), entries));
     }
 }

@@ -5,8 +5,8 @@ import io.quorate.api.EntryKind;
 import io.quorate.api.NodeId;
 import io.quorate.api.Role;
 import io.quorate.internal.data.Epoch;
-import io.quorate.internal.wire.RuntimeMessage.Ranges;
-import io.quorate.internal.wire.RuntimeMessage.Want;
+import io.quorate.internal.wire.RuntimeMessage.FetchRequest;
+import io.quorate.internal.wire.RuntimeMessage.FetchResponse;
 import io.quorate.spi.Ballot;
 import io.quorate.spi.Channel;
 import io.quorate.spi.EntryRange;
@@ -172,9 +172,9 @@ public final class LearnerCore implements Protocol {
 
     @Override
     public void receive(NodeId from, Message message) {
-        if (message instanceof Ranges ranges) {
-            follow(ranges);
-            fetcher.came(from, ranges);
+        if (message instanceof FetchResponse response) {
+            follow(response);
+            fetcher.came(from, response);
             take();
             noteVoter(from);
         }
@@ -185,10 +185,10 @@ public final class LearnerCore implements Protocol {
     }
 
     /** Updates the leader. Ignores nodes that know no leader, or only an earlier one. */
-    private void follow(Ranges ranges) {
-        if (ranges.leader().isPresent() && ranges.round() >= round) {
-            leader = ranges.leader();
-            round = ranges.round();
+    private void follow(FetchResponse response) {
+        if (response.leader().isPresent() && response.round() >= round) {
+            leader = response.leader();
+            round = response.round();
         }
     }
 
@@ -252,7 +252,7 @@ public final class LearnerCore implements Protocol {
                     log.last() + 1,
                     end(),
                     log.bytes(log.durable() + 1, log.last()),
-                    (to, want) -> send.add(new Outgoing(to, Channel.RUNTIME, withRoundBefore(want))));
+                    (to, request) -> send.add(new Outgoing(to, Channel.RUNTIME, withRoundBefore(request))));
         }
         var writes = log.take();
         Ready ready = new Ready(log.newestBatch(), writes, send, List.of(), List.of(), List.of());
@@ -261,8 +261,10 @@ public final class LearnerCore implements Protocol {
     }
 
     /** Adds the end of this log, so that a node with another history does not continue it. */
-    private Want withRoundBefore(Want want) {
-        return want.first() == log.last() + 1 ? new Want(want.first(), want.last(), log.round(log.last())) : want;
+    private FetchRequest withRoundBefore(FetchRequest request) {
+        return request.first() == log.last() + 1
+                ? new FetchRequest(request.first(), request.last(), log.round(log.last()))
+                : request;
     }
 
     @Override

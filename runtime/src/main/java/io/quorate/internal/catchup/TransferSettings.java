@@ -19,7 +19,7 @@ public record TransferSettings(int chunkBytes, int windowBytes, long bytesPerSec
     public static final TransferSettings DEFAULT =
             new TransferSettings(256 << 10, 4 << 20, 64L << 20, 1L << 40, Ticks.ofMillis(60_000));
 
-    private static final int MOST_CHUNKS = 128;
+    private static final int MAX_CHUNKS = 128;
 
     /**
      * Adapts the chunks to the size of a message.
@@ -29,7 +29,7 @@ public record TransferSettings(int chunkBytes, int windowBytes, long bytesPerSec
      */
     public TransferSettings within(int messageBytes) {
         int chunk = Math.min(Math.min(chunkBytes, messageBytes), RuntimeMessage.MAX_CHUNK);
-        int window = Math.min(Math.max(windowBytes, 2 * chunk), MOST_CHUNKS * chunk);
+        int window = Math.min(Math.max(windowBytes, 2 * chunk), MAX_CHUNKS * chunk);
         return new TransferSettings(chunk, window, bytesPerSecond, maxBytes, pinTicks);
     }
 }

@@ -54,14 +54,14 @@ public final class LeadershipRelease {
     }
 
     /**
-     * Asks one of some {@link #heirs} to lead, unless it is too early for another attempt. The leader calls this in each tick.
+     * Asks one of some {@link #successors} to lead, unless it is too early for another attempt. The leader calls this in each tick.
      *
      * @param reason continues the sentence "because this replica"
      */
-    public void handOver(List<Member> heirs, String reason, boolean isUrgent) {
+    public void handOver(List<Member> successors, String reason, boolean isUrgent) {
         if (leaving.isEmpty() && now >= askAt) {
             begun = Math.max(begun, isUrgent ? 0 : CALM_DOUBLINGS);
-            ask(heirs, reason);
+            ask(successors, reason);
         }
     }
 
@@ -101,18 +101,18 @@ public final class LeadershipRelease {
     }
 
     private void askBeforeClosing() {
-        List<Member> heirs = heirs(any -> true);
-        if (heirs.isEmpty()) {
+        List<Member> successors = successors(any -> true);
+        if (successors.isEmpty()) {
             end();
         } else if (now >= askAt) {
-            ask(heirs, "is about to close");
+            ask(successors, "is about to close");
         }
     }
 
-    private void ask(List<Member> heirs, String reason) {
-        NodeId heir = heirs.get(asked++ % heirs.size()).id();
-        LOG.info("{} asks {} to lead, because this replica {}", replica.self(), heir, reason);
-        begun += replica.core().get().transferLeadership(heir) == Admission.ACCEPTED ? 1 : 0;
+    private void ask(List<Member> successors, String reason) {
+        NodeId successor = successors.get(asked++ % successors.size()).id();
+        LOG.info("{} asks {} to lead, because this replica {}", replica.self(), successor, reason);
+        begun += replica.core().get().transferLeadership(successor) == Admission.ACCEPTED ? 1 : 0;
         askAt = now + pause();
     }
 
@@ -135,7 +135,7 @@ public final class LeadershipRelease {
     }
 
     /** Returns the other voters that can be reached and meet a condition: by their rank, and then the highest applied index first. */
-    public List<Member> heirs(Predicate<Member> isFit) {
+    public List<Member> successors(Predicate<Member> isFit) {
         return replica.newest().voters().stream()
                 .filter(voter -> !voter.id().equals(replica.self())
                         && connected.at(voter.id()).isPresent())

@@ -20,8 +20,8 @@ final class ReplayPace {
     private long applied;
     private long stillTicks;
     private int pauses;
-    private long leastBacklog = Long.MAX_VALUE;
-    private long leastSincePause = Long.MAX_VALUE;
+    private long minBacklog = Long.MAX_VALUE;
+    private long minSincePause = Long.MAX_VALUE;
 
     /** The length of the present replay, and the member's and the cluster's index when it began. */
     private long replayTicks;
@@ -32,7 +32,7 @@ final class ReplayPace {
     /** Notes the last entry that the member has applied. Called at each tick. */
     void observe(long reported) {
         if (reported > applied && !isMoving() && pauses++ < MAX_PAUSES) {
-            leastSincePause = Long.MAX_VALUE;
+            minSincePause = Long.MAX_VALUE;
         }
         stillTicks = reported > applied ? 0 : stillTicks + 1;
         applied = reported;
@@ -55,10 +55,10 @@ final class ReplayPace {
             firstDecided = decided;
         }
         long backlog = decided - applied;
-        boolean isNewLow = backlog < leastSincePause;
-        pauses = backlog < leastBacklog ? 0 : pauses;
-        leastBacklog = Math.min(leastBacklog, backlog);
-        leastSincePause = Math.min(leastSincePause, backlog);
+        boolean isNewLow = backlog < minSincePause;
+        pauses = backlog < minBacklog ? 0 : pauses;
+        minBacklog = Math.min(minBacklog, backlog);
+        minSincePause = Math.min(minSincePause, backlog);
         return isNewLow;
     }
 
@@ -70,7 +70,7 @@ final class ReplayPace {
     /** Forgets the replay, because the member is not working off a backlog. */
     void clear() {
         replayTicks = 0;
-        leastBacklog = Long.MAX_VALUE;
-        leastSincePause = Long.MAX_VALUE;
+        minBacklog = Long.MAX_VALUE;
+        minSincePause = Long.MAX_VALUE;
     }
 }

@@ -48,7 +48,7 @@ final class PulledCommands implements Subscriptions.Puller, AppliedCommands.Rece
     @Override
     public boolean take(long index, ByteBuffer command) {
         bytes += OVERHEAD + command.remaining();
-        if (bytes > most()) {
+        if (bytes > max()) {
             end = index;
             return false;
         }
@@ -57,7 +57,7 @@ final class PulledCommands implements Subscriptions.Puller, AppliedCommands.Rece
     }
 
     /** Several commands take only a share of the room, which they have in common with the requests that wait. */
-    private long most() {
+    private long max() {
         return commands.isEmpty()
                 ? Math.min(room, RemoteLimits.VALUE_BYTES)
                 : Math.min(room / 4, RemoteLimits.FRAME_BYTES);

@@ -10,7 +10,7 @@ import java.util.Optional;
  * not fill the table of sessions. There is no log entry that removes a session. Thread-safe.
  */
 final class SpareSessions {
-    private static final int MOST = 4_096;
+    private static final int MAX = 4_096;
 
     private record Spare(long index, long session, long settled) {}
 
@@ -20,7 +20,7 @@ final class SpareSessions {
     /** Adds a session whose commands up to {@code settled} can never be applied after the entry at an index. */
     synchronized void add(long index, long session, long settled) {
         spares.addFirst(new Spare(index, session, settled));
-        if (spares.size() > MOST) {
+        if (spares.size() > MAX) {
             spares.removeLast();
         }
     }

@@ -3,7 +3,7 @@
  * replicated state make that safe. The node keeps nothing about a client but its open requests.
  *
  * <ol>
- *   <li>{@code FrontDesk} tells clients from administrators, on a thread of the transport.
+ *   <li>{@code VisitorDispatcher} tells clients from administrators, on a thread of the transport.
  *   <li>{@code ClientServer} admits a client, and answers what needs no state. {@code RemoteCaller} counts the requests of
  *       one connection against the limits, which {@code Rooms} raises for busy clients. {@code UnfinishedUploads} joins large requests.
  *       {@code OutdatedClients} recognizes and reports the clients whose release is too old.

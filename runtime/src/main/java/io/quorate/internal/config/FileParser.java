@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /** Parses one configuration file and the files that it includes, within one limit for their size. */
 final class FileParser {
     /** The size that a file counts at least, which limits the number of included files. */
-    private static final int LEAST_BYTES = 1024;
+    private static final int MIN_BYTES = 1024;
 
     /** Stays below the limit of the HOCON library, whose message would quote whole files. */
     private static final int MAX_DEPTH = 49;
@@ -36,7 +36,7 @@ final class FileParser {
     Config parse(Path file) {
         try {
             ConfigurationText text = ConfigurationText.read(file);
-            bytesLeft -= Math.max(text.bytes(), LEAST_BYTES);
+            bytesLeft -= Math.max(text.bytes(), MIN_BYTES);
             if (bytesLeft < 0) {
                 throw refusal(
                         file,

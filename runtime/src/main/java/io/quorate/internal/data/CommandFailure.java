@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
  * @param place the line of the application that has thrown it; may be empty
  */
 public record CommandFailure(long index, String subject, String reason, String place) {
-    private static final int MOST_CHARACTERS = 500;
-    private static final int MOST_BYTES = 4 * MOST_CHARACTERS;
+    private static final int MAX_CHARACTERS = 500;
+    private static final int MAX_BYTES = 4 * MAX_CHARACTERS;
 
     /** Marks the subject of a timer, and has its date. Logs and snapshots contain such subjects. */
     private static final Pattern TIMER = Pattern.compile(" \\(timer of (\\S+)\\)$");
@@ -97,7 +97,7 @@ public record CommandFailure(long index, String subject, String reason, String p
 
     /** Also replaces half of a surrogate pair, so that the text is the same after its encoding. */
     private static String cut(String text) {
-        String begin = text.substring(0, Math.min(text.length(), MOST_CHARACTERS));
+        String begin = text.substring(0, Math.min(text.length(), MAX_CHARACTERS));
         return new String(begin.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
@@ -106,7 +106,7 @@ public record CommandFailure(long index, String subject, String reason, String p
     }
 
     public static CommandFailure read(WireInput in) {
-        return new CommandFailure(in.number(), in.text(MOST_BYTES), in.text(MOST_BYTES), in.text(MOST_BYTES));
+        return new CommandFailure(in.number(), in.text(MAX_BYTES), in.text(MAX_BYTES), in.text(MAX_BYTES));
     }
 
     /** Returns the failure for the client. */

@@ -30,7 +30,7 @@ import java.util.function.Function;
  * <p>The applier may hang, so the loop ends the reports that wait too long.
  */
 final class Reports implements ReportQueue {
-    private static final int MOST_RUNNING = 4;
+    private static final int MAX_RUNNING = 4;
     private static final long LONG_TICKS = Ticks.ofMillis(60_000);
     private static final long NO_VIEWS = Long.MAX_VALUE;
 
@@ -118,7 +118,7 @@ final class Reports implements ReportQueue {
             run.drop(refusal.get(), false);
         } else if (state.applied() == 0) { // There is no commit before the first entry, and nothing to read.
             run.ask(store::readOnlyState, 0);
-        } else if (running.size() >= MOST_RUNNING) {
+        } else if (running.size() >= MAX_RUNNING) {
             return false;
         } else if (committer.covers(run.index)) {
             return open(run);

@@ -9,7 +9,7 @@ import java.util.Optional;
  */
 final class ApplierWatch {
     /** Together with the time between two tasks, a replica notices the problem within 3 seconds. */
-    private static final int PATIENCE_TICKS = Ticks.ofMillis(2_400);
+    private static final int TIMEOUT_TICKS = Ticks.ofMillis(2_400);
 
     private boolean waits;
     private long entry;
@@ -47,7 +47,7 @@ final class ApplierWatch {
 
     /** True if the state machine has not returned for a long time. */
     boolean isBusy() {
-        return ticks >= PATIENCE_TICKS;
+        return ticks >= TIMEOUT_TICKS;
     }
 
     /** Describes the problem for an operator; empty if there is none. */

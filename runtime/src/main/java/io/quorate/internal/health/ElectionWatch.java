@@ -12,7 +12,7 @@ final class ElectionWatch {
     private static final GuardedLogger LOG = new GuardedLogger(ElectionWatch.class);
 
     /** Longer than an election with the default settings, even if it needs several attempts. */
-    private static final long PATIENCE_TICKS = Ticks.ofMillis(10_000);
+    private static final long TIMEOUT_TICKS = Ticks.ofMillis(10_000);
 
     private final NodeId self;
     /** Rises in each tick without a leader, and falls in all others. So leaders that come and go count, too. */
@@ -30,12 +30,12 @@ final class ElectionWatch {
      * @param isLeaderless true if this replica hears a quorum, but none of these voters has a leader
      */
     void tick(boolean isLeaderless, String protocol) {
-        leaderless = isLeaderless ? Math.min(leaderless + 1, PATIENCE_TICKS) : Math.max(leaderless - 1, 0);
+        leaderless = isLeaderless ? Math.min(leaderless + 1, TIMEOUT_TICKS) : Math.max(leaderless - 1, 0);
         if (leaderless == 0) {
             advice = "";
-        } else if (leaderless == PATIENCE_TICKS && advice.isEmpty()) {
+        } else if (leaderless == TIMEOUT_TICKS && advice.isEmpty()) {
             advice = "; the voters hear each other, but have had no lasting leader for "
-                    + PATIENCE_TICKS * Ticks.MILLIS / 1000 + " s. If their links are long, set " + setting(protocol)
+                    + TIMEOUT_TICKS * Ticks.MILLIS / 1000 + " s. If their links are long, set " + setting(protocol)
                     + " on all nodes to at least three round trips"
                     + (protocol.equals("omnipaxos") ? ". Another election has its timeout in its own section" : "");
             LOG.warn("{} cannot serve clients{}", self, advice);

@@ -16,7 +16,7 @@ final class LeadingCost {
     private static final int ONSET_TICKS = Ticks.ofMillis(10_000);
 
     /** A smaller factor is noise, and counts as 1. */
-    private static final double LEAST_COST = 1.25;
+    private static final double MIN_COST = 1.25;
 
     /** The number of consecutive samples that disprove a cost. The pace needs fewer to follow a change of the role. */
     private static final int DISPROVING_SAMPLES = 30;
@@ -52,7 +52,7 @@ final class LeadingCost {
             asFollower = slowness;
             followedAt = now;
         }
-        doubts = asLeader < LEAST_COST * asFollower ? doubts + 1 : 0;
+        doubts = asLeader < MIN_COST * asFollower ? doubts + 1 : 0;
         if (leads && now - followedAt < ONSET_TICKS) {
             cost = asLeader / asFollower;
             expiry = now + MEMORY_TICKS;
@@ -63,7 +63,7 @@ final class LeadingCost {
 
     /** Returns the cost for this node; 1 if none is known. */
     double own(long now) {
-        return now < expiry && cost >= LEAST_COST ? cost : 1;
+        return now < expiry && cost >= MIN_COST ? cost : 1;
     }
 
     /**
@@ -71,7 +71,7 @@ final class LeadingCost {
      * work, so the cost counts only as far as the last two leaders were slow, too.
      */
     double common(long now) {
-        double least = Math.min(own(now), Math.min(ofPreviousLeader, ofEarlierLeader));
-        return least >= LEAST_COST ? least : 1;
+        double min = Math.min(own(now), Math.min(ofPreviousLeader, ofEarlierLeader));
+        return min >= MIN_COST ? min : 1;
     }
 }

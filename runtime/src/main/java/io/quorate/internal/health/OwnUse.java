@@ -7,7 +7,7 @@ import io.quorate.spi.support.Ticks;
 /** Tells a replica that only needs time from one that is stuck. Owned by the loop. */
 final class OwnUse {
     /** The longest pause in the progress of a replica that catches up. */
-    private static final int PATIENCE_TICKS = Ticks.ofMillis(10_000);
+    private static final int TIMEOUT_TICKS = Ticks.ofMillis(10_000);
 
     private long lastProgress;
     private long stillTicks;
@@ -33,7 +33,7 @@ final class OwnUse {
     }
 
     private Use whileCatchingUp() {
-        return stillTicks < PATIENCE_TICKS ? Use.RECOVERING : Use.STUCK;
+        return stillTicks < TIMEOUT_TICKS ? Use.RECOVERING : Use.STUCK;
     }
 
     private Use otherwise(State state, boolean isInLongTask) {

@@ -1,7 +1,7 @@
 /**
  * Tells clients and operators if the replica can serve, and if its state equals that of the others.
  *
- * <p>Every 500 ms, each member reports its progress ({@code Standing}), its leader, a digest of its decided log, and
+ * <p>Every 500 ms, each member reports its progress ({@code ProgressReport}), its leader, a digest of its decided log, and
  * its newest snapshot ({@code StateReport}). {@code HealthMonitor} uses these reports, not the protocol. If a replica
  * hears no leader for 3 s, or leads and hears no quorum for 3 s, it names no leader and sends no commands. The same
  * happens if the leader reports that it does not lead any more, or that it does not hear this replica. The digest is

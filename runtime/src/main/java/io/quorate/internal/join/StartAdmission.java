@@ -28,7 +28,7 @@ final class StartAdmission {
     /** The time after which the replica no longer waits for members without a connection. */
     static final int UNREACHABLE_TICKS = Ticks.ofMillis(2_000);
     /** The time after which the replica waits for no member. A {@link StartGuard} needs less time to judge a start. */
-    static final int SILENT_TICKS = StartGuard.PATIENCE_TICKS + Ticks.ofMillis(2_000);
+    static final int SILENT_TICKS = StartGuard.TIMEOUT_TICKS + Ticks.ofMillis(2_000);
 
     private static final int PERIOD_TICKS = Ticks.ofMillis(100);
 

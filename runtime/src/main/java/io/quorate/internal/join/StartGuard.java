@@ -46,7 +46,7 @@ import java.util.stream.Collectors;
  *          |   otherwise                                                  | claim, and is probed again
  *          | it lacks reported writes                                     | refused as outdated
  *          | it answers the probe itself: an ordinary restart             | counts
- *          | no start has answered for PATIENCE_TICKS: a move             | counts
+ *          | no start has answered for TIMEOUT_TICKS: a move             | counts
  *          | otherwise                                                    | claim, and is probed again
  * counts   | a claim for its directory is accepted                        | unknown
  *          | the directory is new, and joins with another address         | unknown
@@ -59,7 +59,7 @@ import java.util.stream.Collectors;
  */
 final class StartGuard {
     /** The time without an answer after which a directory counts as moved. */
-    static final int PATIENCE_TICKS = Ticks.ofMillis(3_000);
+    static final int TIMEOUT_TICKS = Ticks.ofMillis(3_000);
 
     /**
      * A start without messages for this time has ended. A node that waits for its admission sends ten messages a
@@ -359,7 +359,7 @@ final class StartGuard {
             refuse(directory, claim, olderThan(directory, claim));
         } else if (itself) {
             accept(directory, claim);
-        } else if (now - claim.answeredUntil >= PATIENCE_TICKS) {
+        } else if (now - claim.answeredUntil >= TIMEOUT_TICKS) {
             warnOfMove(directory, claim.start);
             accept(directory, claim);
         } else {
@@ -391,7 +391,7 @@ final class StartGuard {
     }
 
     private static void warnOnce(Claim claim, Hello former) {
-        if (!claim.isReported && claim.heard - claim.since >= PATIENCE_TICKS) {
+        if (!claim.isReported && claim.heard - claim.since >= TIMEOUT_TICKS) {
             claim.isReported = true;
             LOG.warn(
                     "{} does not count yet: {} answers at its address, but does not take part. End that process",
@@ -406,7 +406,7 @@ final class StartGuard {
                     "{} has moved: {} did not answer for {} s and no longer counts; {} counts now",
                     start.node(),
                     directory.counting.address(),
-                    PATIENCE_TICKS * Ticks.MILLIS / 1000,
+                    TIMEOUT_TICKS * Ticks.MILLIS / 1000,
                     place(start));
         }
     }

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 public final class TypeAgreement {
     private static final GuardedLogger LOG = new GuardedLogger(TypeAgreement.class);
     /** Any program can invent node names. */
-    private static final int MOST_NODES = 256;
+    private static final int MAX_NODES = 256;
     /** The time after which the members are told again, because any frame can be lost. */
     private static final int REPEAT_TICKS = Ticks.ofMillis(10_000);
 
@@ -34,7 +34,7 @@ public final class TypeAgreement {
     /** True if the directory has run this release. Then another member's shape is no better evidence than its own. */
     private final boolean isProven;
 
-    private final int mostBytes;
+    private final int maxBytes;
     private final Consumer<byte[]> store;
     private final Consumer<Throwable> halt;
     /** The last message of each node, because most messages are repeated. */
@@ -60,15 +60,15 @@ public final class TypeAgreement {
     /**
      * Creates the agreement of a release that fits its own directory.
      *
-     * @param mostBytes the limit for the texts in a message
+     * @param maxBytes the limit for the texts in a message
      * @param store writes a shape to the storage
      */
     public TypeAgreement(
-            NodeId self, RememberedTypes types, int mostBytes, Consumer<byte[]> store, Consumer<Throwable> halt) {
+            NodeId self, RememberedTypes types, int maxBytes, Consumer<byte[]> store, Consumer<Throwable> halt) {
         this.self = self;
         this.release = types.release();
         this.isProven = types.stored().hasRun(release);
-        this.mostBytes = mostBytes;
+        this.maxBytes = maxBytes;
         this.store = store;
         this.halt = halt;
         this.memory = types.stored().running(release);
@@ -78,7 +78,7 @@ public final class TypeAgreement {
 
     private Types limited(String remembered, String proposed) {
         int bytes = (remembered + proposed).getBytes(StandardCharsets.UTF_8).length;
-        if (bytes <= mostBytes) {
+        if (bytes <= maxBytes) {
             return new Types(remembered, proposed);
         }
         warnings.warn(
@@ -126,7 +126,7 @@ public final class TypeAgreement {
 
     /** Compares the types of another node. Halts this replica before it takes part, if it would misread their data. */
     public void received(NodeId from, Types types) {
-        if (heard.size() > MOST_NODES) {
+        if (heard.size() > MAX_NODES) {
             heard.clear();
             conflicts.clear();
         }

@@ -85,10 +85,10 @@ public record EntryLoader(LogCache cache, LogWriter writer) {
         blocks(from, to, budget, (int) Math.min(cache.maxBytes(), Integer.MAX_VALUE), found);
     }
 
-    private void blocks(long from, long to, int budget, int mostBytes, Consumer<List<EntryBlock>> found) {
+    private void blocks(long from, long to, int budget, int maxBytes, Consumer<List<EntryBlock>> found) {
         List<EntryBlock> hot = cache.parts(from, to, budget);
         if (hot.isEmpty()) {
-            writer.read(from, to, budget, mostBytes, block -> found.accept(List.of(block)));
+            writer.read(from, to, budget, maxBytes, block -> found.accept(List.of(block)));
         } else {
             found.accept(hot);
         }

@@ -20,11 +20,11 @@ public final class LogCache {
     /**
      * Enough for the entries that followers and the state machine still need. More would slow the garbage collector.
      */
-    private static final long MOST_RECENT_BYTES = 1 << 20;
+    private static final long MAX_RECENT_BYTES = 1 << 20;
     /** A few large blocks stay until they are applied, because the state machine would get a copy from the pages. */
     private static final int FEW_BLOCKS = 64;
 
-    private static final long MOST_FEW_BYTES = 8 << 20;
+    private static final long MAX_FEW_BYTES = 8 << 20;
 
     private final long maxBytes;
     private final long recentBytes;
@@ -33,7 +33,7 @@ public final class LogCache {
     private final IndexDeque<EntryBlock> blocks = new IndexDeque<>();
     private long bytes;
     private long appendedBytes;
-    private volatile long mostBytes;
+    private volatile long peakBytes;
     private long last;
     private long applied;
 
@@ -46,8 +46,8 @@ public final class LogCache {
     public LogCache(long last, long maxBytes) {
         this.last = last;
         this.maxBytes = maxBytes;
-        this.recentBytes = Math.min(MOST_RECENT_BYTES, maxBytes / 4);
-        this.fewBytes = Math.min(MOST_FEW_BYTES, maxBytes / 2);
+        this.recentBytes = Math.min(MAX_RECENT_BYTES, maxBytes / 4);
+        this.fewBytes = Math.min(MAX_FEW_BYTES, maxBytes / 2);
     }
 
     /**
@@ -62,7 +62,7 @@ public final class LogCache {
         blocks.add(first, block);
         bytes += block.size();
         appendedBytes += block.size();
-        mostBytes = Math.max(mostBytes, bytes());
+        peakBytes = Math.max(peakBytes, bytes());
         last += block.count();
     }
 
@@ -163,8 +163,8 @@ public final class LogCache {
      *
      * @return the number of bytes
      */
-    public long mostBytes() {
-        return mostBytes;
+    public long peakBytes() {
+        return peakBytes;
     }
 
     /**
@@ -261,12 +261,12 @@ public final class LogCache {
      *
      * @param block the block
      * @param skip the position of the first entry in the block
-     * @param most the highest number of entries
+     * @param max the highest number of entries
      * @param budget the limit in bytes
      * @return at least one entry
      */
-    static EntryBlock fitting(EntryBlock block, int skip, long most, long budget) {
-        int end = (int) Math.min(block.count(), skip + most);
+    static EntryBlock fitting(EntryBlock block, int skip, long max, long budget) {
+        int end = (int) Math.min(block.count(), skip + max);
         int to = end;
         while (to > skip + 1 && block.size(skip, to) > budget) {
             to = skip + (to - skip + 1) / 2;

@@ -38,18 +38,18 @@ final class LogCachePages {
 
     /**
      * Adds entries after the last one. If there is a gap, removes all earlier entries. Afterwards the size is at most
-     * {@code most} bytes.
+     * {@code max} bytes.
      */
-    void add(long first, EntryBlock block, long most) {
+    void add(long first, EntryBlock block, long max) {
         long size = block.size();
-        if (first != next || size > most) {
+        if (first != next || size > max) {
             clear();
         }
         next = first + block.count();
-        if (size > most) {
+        if (size > max) {
             return;
         }
-        keep(most - size);
+        keep(max - size);
         if (marks.isEmpty() || end - marks.get(marks.lastKey()) >= STRIDE) {
             marks.put(first, end);
         }
@@ -57,9 +57,9 @@ final class LogCachePages {
         end += size;
     }
 
-    /** Removes the oldest entries until the size is at most {@code most} bytes. */
-    void keep(long most) {
-        while (bytes() > Math.max(0, most)) {
+    /** Removes the oldest entries until the size is at most {@code max} bytes. */
+    void keep(long max) {
+        while (bytes() > Math.max(0, max)) {
             marks.pollFirstEntry();
             begin = marks.isEmpty() ? end : marks.firstEntry().getValue();
         }

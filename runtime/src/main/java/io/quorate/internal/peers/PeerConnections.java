@@ -122,7 +122,8 @@ public final class PeerConnections implements Component {
     @Override
     public void register(Routes routes) {
         routes.fromPeers.on(RuntimeMessage.Moved.class, (from, moved) -> told(from, moved.entry()));
-        routes.fromPeers.on(RuntimeMessage.Want.class, (from, want) -> entryServer.want(from.node(), want));
+        routes.fromPeers.on(
+                RuntimeMessage.FetchRequest.class, (from, request) -> entryServer.request(from.node(), request));
         // A removed node remains a peer for a while, or for as long as a member misses the epoch.
         routes.fromAnyNode.on(
                 RuntimeMessage.Profile.class,

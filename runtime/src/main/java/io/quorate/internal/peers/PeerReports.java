@@ -10,7 +10,7 @@ import io.quorate.internal.data.DirectoryId;
 import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
-import io.quorate.internal.wire.RuntimeMessage.Standing;
+import io.quorate.internal.wire.RuntimeMessage.ProgressReport;
 import io.quorate.internal.wire.RuntimeMessage.StateReport;
 import io.quorate.spi.Hello;
 import io.quorate.spi.support.Ticks;
@@ -48,14 +48,14 @@ public final class PeerReports implements Component {
 
     private long now;
 
-    private record Heard(Hello hello, Standing standing, long at) {}
+    private record Heard(Hello hello, ProgressReport progressReport, long at) {}
 
     /** Creates an empty collection of reports. */
     public PeerReports() {}
 
     @Override
     public void register(Routes routes) {
-        routes.fromPeers.on(Standing.class, this::heard);
+        routes.fromPeers.on(ProgressReport.class, this::heard);
         routes.fromPeers.on(StateReport.class, this::reported);
         routes.fromPeers.on(RuntimeMessage.Exporting.class, (from, message) -> exports(from.node()));
     }
@@ -77,11 +77,11 @@ public final class PeerReports implements Component {
      * Notes the progress of a member.
      *
      * @param from the member
-     * @param standing its progress
+     * @param progressReport its progress
      */
-    public void heard(Hello from, Standing standing) {
+    public void heard(Hello from, ProgressReport progressReport) {
         DirectoryId sender = DirectoryId.of(from);
-        Heard before = heard.put(sender, new Heard(from, standing, now));
+        Heard before = heard.put(sender, new Heard(from, progressReport, now));
         if (before != null && now - before.at > SILENT_TICKS) {
             // After an outage, the member first says that it does not hear this node. That repeats no earlier report.
             reports.remove(sender);
@@ -120,7 +120,7 @@ public final class PeerReports implements Component {
         DirectoryId directory = DirectoryId.of(member);
         waiting.hello(directory)
                 .ifPresent(hello -> heard.putIfAbsent(
-                        directory, new Heard(hello, new Standing(0, 0, 0, DownloadProgress.NOTHING), now)));
+                        directory, new Heard(hello, new ProgressReport(0, 0, 0, DownloadProgress.NOTHING), now)));
         waiting.joined(member);
     }
 
@@ -130,19 +130,19 @@ public final class PeerReports implements Component {
      * @param member the member
      * @return its last report; empty if it cannot be reached
      */
-    public Optional<Standing> standing(Member member) {
-        return fresh(member).map(Heard::standing);
+    public Optional<ProgressReport> progressReport(Member member) {
+        return fresh(member).map(Heard::progressReport);
     }
 
     /** Returns the last entry that a member has applied; -1 if it cannot be reached. */
     public long applied(Member member) {
-        return standing(member).map(Standing::applied).orElse(-1L);
+        return progressReport(member).map(ProgressReport::applied).orElse(-1L);
     }
 
     /** True if another member that can be reached has applied the entry with an index. */
     public boolean hasAnotherApplied(Configuration configuration, long index) {
         return configuration.members().stream()
-                .flatMap(member -> standing(member).stream())
+                .flatMap(member -> progressReport(member).stream())
                 .anyMatch(other -> other.applied() >= index);
     }
 
@@ -160,7 +160,7 @@ public final class PeerReports implements Component {
         long held = Long.MAX_VALUE;
         for (Heard one : heard.values()) {
             if (members.contains(one.hello.node()) && isFresh(one)) {
-                held = Math.min(held, one.standing.held());
+                held = Math.min(held, one.progressReport.held());
             }
         }
         return held;
@@ -176,7 +176,7 @@ public final class PeerReports implements Component {
         Map<NodeId, Long> held = new TreeMap<>();
         for (Heard one : heard.values()) {
             if (members.contains(one.hello.node()) && isFresh(one)) {
-                held.merge(one.hello.node(), one.standing.held(), Math::min);
+                held.merge(one.hello.node(), one.progressReport.held(), Math::min);
             }
         }
         return held;
@@ -362,7 +362,7 @@ public final class PeerReports implements Component {
 
     private boolean anyoneFetches() {
         for (Heard one : heard.values()) {
-            if (CatchUpProgress.of(one.standing).isFetching()) {
+            if (CatchUpProgress.of(one.progressReport).isFetching()) {
                 return true;
             }
         }
@@ -370,7 +370,7 @@ public final class PeerReports implements Component {
     }
 
     private Optional<CatchUpProgress> progress(Member member) {
-        return standing(member).map(CatchUpProgress::of);
+        return progressReport(member).map(CatchUpProgress::of);
     }
 
     private static Optional<String> missing(Configuration configuration, int needed, Predicate<Member> helps) {

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  */
 public final class Reads {
     /** The time after which a request without an answer is repeated. */
-    private static final int PATIENCE_TICKS = 30;
+    private static final int TIMEOUT_TICKS = 30;
 
     /** The reads that have arrived before a request was sent. */
     private record Asked(long request, Deque<PendingRead<?>> reads) {}
@@ -283,7 +283,7 @@ public final class Reads {
     /**
      * Returns the request for a read index that the leader must get now. It is for all waiting reads. The newest request is
      * repeated after some time, with its number, so that an answer to the first one counts. With a new number, no read
-     * would end if the leader is further away than {@link #PATIENCE_TICKS}.
+     * would end if the leader is further away than {@link #TIMEOUT_TICKS}.
      *
      * @return the number of the request for {@link #answer}; empty if there is nothing to request
      */
@@ -293,7 +293,7 @@ public final class Reads {
         }
         NodeId leader = leadership.leader().get();
         boolean isDue =
-                (needsRequest() && mayBegin() && begin(leader)) || (!asked.isEmpty() && now - askedAt > PATIENCE_TICKS);
+                (needsRequest() && mayBegin() && begin(leader)) || (!asked.isEmpty() && now - askedAt > TIMEOUT_TICKS);
         askedAt = isDue ? now : askedAt;
         return isDue ? OptionalLong.of(request) : OptionalLong.empty();
     }
@@ -309,7 +309,7 @@ public final class Reads {
 
     /** Over a distance, reads need not wait for earlier ones. A near leader answers within the tick, so its batches stay as large. */
     private boolean mayBegin() {
-        return asked.isEmpty() || (now > askedAt && asked.size() < LeaderReads.MOST_OF_ONE);
+        return asked.isEmpty() || (now > askedAt && asked.size() < LeaderReads.MAX_OF_ONE);
     }
 
     /** Begins a request for all waiting reads. Returns false if they must go to the leader themselves. */

@@ -79,21 +79,21 @@ public final class SurvivingDirectory implements AutoCloseable {
      * @throws StartException if they belong to different clusters
      */
     public static SurvivingDirectory newest(List<SurvivingDirectory> survivors) {
-        SurvivingDirectory mostDecided = survivors.stream()
+        SurvivingDirectory maxDecided = survivors.stream()
                 .max(Comparator.comparingInt(SurvivingDirectory::recoveries)
                         .thenComparingLong(SurvivingDirectory::decided))
                 .orElseThrow();
         for (SurvivingDirectory one : survivors) {
-            if (!Lineage.isSameOrEarlier(one.genesis(), mostDecided.genesis())) {
+            if (!Lineage.isSameOrEarlier(one.genesis(), maxDecided.genesis())) {
                 throw new StartException(
                         Subject.NODE,
-                        "the directories of " + one.node() + " and " + mostDecided.node()
+                        "the directories of " + one.node() + " and " + maxDecided.node()
                                 + " belong to different clusters. Name only directories of one cluster");
             }
         }
         return survivors.stream()
-                .filter(one -> one.recoveries() == mostDecided.recoveries())
-                .filter(one -> one.log.holds(mostDecided.decided(), mostDecided.log.at(mostDecided.decided())))
+                .filter(one -> one.recoveries() == maxDecided.recoveries())
+                .filter(one -> one.log.holds(maxDecided.decided(), maxDecided.log.at(maxDecided.decided())))
                 .max(BEST_LOG)
                 .orElseThrow();
     }

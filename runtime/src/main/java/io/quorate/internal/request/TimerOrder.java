@@ -12,7 +12,7 @@ public final class TimerOrder {
     /** The date that stands for no timer. */
     public static final long NO_DATE = Long.MAX_VALUE;
 
-    private static final long MOST_WAIT_MILLIS = 1_000;
+    private static final long MAX_WAIT_MILLIS = 1_000;
 
     private final ClusterClock clock;
     private final long recovered;
@@ -55,7 +55,7 @@ public final class TimerOrder {
         } else if (wave == Wave.NONE || replaysAfterOutage()) {
             wave = Wave.AWAITED;
             waveBegin = clock.lastTurn();
-        } else if (wave == Wave.AWAITED && clock.lastTurn() - waveBegin >= mostWaitMillis()) {
+        } else if (wave == Wave.AWAITED && clock.lastTurn() - waveBegin >= maxWaitMillis()) {
             wave = Wave.TOO_LONG;
             longWaves.increment();
         }
@@ -83,8 +83,8 @@ public final class TimerOrder {
     }
 
     /** A lease is renewed after a third of its time. The last third is left for the renewal's decision. */
-    private long mostWaitMillis() {
-        return Math.min(MOST_WAIT_MILLIS, shortestLeaseMillis.getAsLong() / 3);
+    private long maxWaitMillis() {
+        return Math.min(MAX_WAIT_MILLIS, shortestLeaseMillis.getAsLong() / 3);
     }
 
     /** Returns the number of waves that have outlasted the wait. Any thread may call this. */

@@ -7,10 +7,10 @@ import java.util.Map;
  * The rules for clients in other processes.
  *
  * @param allowed the names of the rights of each client; no other client is admitted
- * @param most the number of connected clients
+ * @param max the number of connected clients
  * @param insecure true if clients without a certificate may connect from other machines
  */
-public record ClientSettings(Map<String, List<String>> allowed, int most, boolean insecure) {
+public record ClientSettings(Map<String, List<String>> allowed, int max, boolean insecure) {
     /** The name of all clients without a certificate. */
     public static final String ANONYMOUS = "anonymous";
 

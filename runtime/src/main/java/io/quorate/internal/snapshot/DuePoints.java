@@ -17,15 +17,15 @@ record DuePoints(SnapshotPolicy policy) {
     }
 
     /** Returns the size at which a due snapshot ends at once, and not at a multiple of the step: a sixteenth too much. */
-    long mostBytes() {
+    long maxBytes() {
         return policy.bytes() + policy.bytes() / 16;
     }
 
     /**
      * Returns the size from which entries are applied one by one. Replicas cut the log into different chunks, but must
-     * reach {@link #mostBytes} at the same index. Small entries reach a multiple of the step before this size.
+     * reach {@link #maxBytes} at the same index. Small entries reach a multiple of the step before this size.
      */
-    long nearlyMostBytes() {
+    long nearlyMaxBytes() {
         return policy.bytes() + policy.bytes() / 32;
     }
 

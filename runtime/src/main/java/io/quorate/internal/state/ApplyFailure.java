@@ -12,7 +12,7 @@ import java.util.Optional;
  * correct.
  */
 public final class ApplyFailure extends RuntimeException {
-    private static final int MOST_CHARACTERS = 2_000;
+    private static final int MAX_CHARACTERS = 2_000;
 
     private final long index;
 
@@ -107,7 +107,7 @@ public final class ApplyFailure extends RuntimeException {
     /** The health repeats this text, so its length has a limit. */
     private static String described(Throwable cause) {
         String text = Guard.describe(cause);
-        return text.length() > MOST_CHARACTERS ? text.substring(0, MOST_CHARACTERS) + "..." : text;
+        return text.length() > MAX_CHARACTERS ? text.substring(0, MAX_CHARACTERS) + "..." : text;
     }
 
     /** Creates the failure of a codec that does not know a command. */

@@ -36,12 +36,12 @@ public final class EventWatch {
     /**
      * Returns the answer; empty if the consumer has to wait.
      *
-     * @param mostBytes the largest event that the consumer can receive
+     * @param maxBytes the largest event that the consumer can receive
      * @param later gets the answer if the position turns out not to exist
      */
-    public Optional<byte[]> ask(long mostBytes, Consumer<byte[]> later) {
+    public Optional<byte[]> ask(long maxBytes, Consumer<byte[]> later) {
         if (!feed.isBehind(request)) {
-            return feed.read(request, mostBytes);
+            return feed.read(request, maxBytes);
         }
         if (!isReading && reads.admit()) {
             isReading = true;

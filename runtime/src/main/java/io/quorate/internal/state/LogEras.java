@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * eras since the snapshot with which the replica began. Runs on the applier's lane.
  */
 public final class LogEras {
-    private static final int MOST = 4_096;
+    private static final int MAX = 4_096;
 
     private final NavigableMap<Long, Era> eras = new TreeMap<>();
     private volatile Era newest = Era.UNKNOWN;
@@ -74,7 +74,7 @@ public final class LogEras {
                 + stamps.round().number();
         newest = new Era(index, round == 0 ? 0 : InitialCluster.fingerprint(leader), mark);
         eras.put(index, newest);
-        if (eras.size() > MOST) {
+        if (eras.size() > MAX) {
             eras.pollFirstEntry();
         }
     }

@@ -24,7 +24,7 @@ final class Origins {
      * The number of rows that are kept for removed members. All replicas must use the same number: another one needs
      * another snapshot format.
      */
-    static final int MOST_DEPARTED = 128;
+    static final int MAX_DEPARTED = 128;
 
     private final Map<NodeId, Place> members = new HashMap<>();
     /** The rows of removed members, in the order of their removal. */
@@ -108,7 +108,7 @@ final class Origins {
         for (Member member : next.members()) {
             members.computeIfAbsent(member.id(), node -> new Place(member, comeBack(member)));
         }
-        int tooMany = Math.max(0, departed.size() - MOST_DEPARTED);
+        int tooMany = Math.max(0, departed.size() - MAX_DEPARTED);
         departed.subList(0, tooMany).clear();
     }
 

@@ -104,18 +104,18 @@ record PositionPieces(Store.Pieces pieces) {
     static final class Output extends OutputStream {
         private final Optional<PositionPieces> target;
         private final int pieceBytes;
-        private final long mostKept;
+        private final long maxKept;
         private final ByteArrayOutputStream piece = new ByteArrayOutputStream();
         private final List<byte[]> kept = new ArrayList<>();
         private long next;
         private long size;
 
         /** Creates a stream whose first piece would have the number {@code first}. */
-        Output(Optional<PositionPieces> target, long first, int pieceBytes, long mostKept) {
+        Output(Optional<PositionPieces> target, long first, int pieceBytes, long maxKept) {
             this.target = target;
             this.next = first;
             this.pieceBytes = pieceBytes;
-            this.mostKept = mostKept;
+            this.maxKept = maxKept;
         }
 
         @Override
@@ -151,7 +151,7 @@ record PositionPieces(Store.Pieces pieces) {
         }
 
         boolean isInPieces() {
-            return target.isPresent() && size > mostKept;
+            return target.isPresent() && size > maxKept;
         }
 
         /** Returns all bytes, unless they are in pieces. */

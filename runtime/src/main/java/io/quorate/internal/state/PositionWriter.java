@@ -138,8 +138,8 @@ final class PositionWriter {
             slots.forget(); // The last commit has no slots, and a rollback may have removed those of a later attempt.
         }
         SnapshotPreface preface = state.preface(mark);
-        long mostKept = needsSlots() ? 0 : pieceBytes;
-        PositionPieces.Output out = new PositionPieces.Output(pieces, form.end(), pieceBytes, mostKept);
+        long maxKept = needsSlots() ? 0 : pieceBytes;
+        PositionPieces.Output out = new PositionPieces.Output(pieces, form.end(), pieceBytes, maxKept);
         preface.sessions().write(out);
         preface.timers().write(out);
         application.saveParts(out);

@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * redo the work, but the log has only a timer's number, and the log output has no values. Owned by the loop.
  */
 final class FailedTimers {
-    private static final int MOST = 20;
+    private static final int MAX = 20;
 
     private final TreeMap<Long, String> commands = new TreeMap<>();
 
@@ -17,7 +17,7 @@ final class FailedTimers {
     void add(Thrown thrown) {
         if (thrown.failure().timerDate().isPresent()) {
             commands.put(thrown.index(), thrown.values());
-            if (commands.size() > MOST) {
+            if (commands.size() > MAX) {
                 commands.pollFirstEntry();
             }
         }

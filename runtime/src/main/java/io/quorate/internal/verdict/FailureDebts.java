@@ -26,7 +26,7 @@ final class FailureDebts {
     private static final long PROBATION = 16;
 
     /** Bounds the memory for callers that never return. */
-    private static final int MOST_SUSPECTS = 4_096;
+    private static final int MAX_SUSPECTS = 4_096;
 
     private final Map<Caller, Long> debts = new LinkedHashMap<>();
 
@@ -43,7 +43,7 @@ final class FailureDebts {
         if (needed > 0) {
             suspects.put(caller, Math.min(needed, 2 * PROBATION));
         }
-        if (suspects.size() > MOST_SUSPECTS) {
+        if (suspects.size() > MAX_SUSPECTS) {
             suspects.remove(suspects.keySet().iterator().next());
         }
         long debt = debts.getOrDefault(caller, 0L) + failed * cost - good * cost / GOOD_PER_FAILURE;

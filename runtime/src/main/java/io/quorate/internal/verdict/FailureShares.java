@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class FailureShares {
     /** The most time that a command waits behind the failures of others. It leaves more than half of the default deadline. */
-    private static final long MOST_STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long MAX_STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /** The time for which a caller has work after its last command. */
     private static final int ACTIVE_TICKS = Ticks.ofMillis(1_000);
@@ -38,7 +38,7 @@ final class FailureShares {
     /** A failure for which the entries up to {@code lastDelayed} have waited. */
     private record Delay(Caller caller, long nanos, long lastDelayed) {}
 
-    private final Surroundings replica;
+    private final VerdictContext replica;
     private final LoggedVerdicts log;
     private final FailureDebts debts = new FailureDebts();
 
@@ -58,7 +58,7 @@ final class FailureShares {
     /** The last entry that all recent refusals cover. A trial ends there, so that new commands need not be refused one by one. */
     private long admitted;
 
-    FailureShares(Surroundings replica, LoggedVerdicts log) {
+    FailureShares(VerdictContext replica, LoggedVerdicts log) {
         this.replica = replica;
         this.log = log;
     }
@@ -151,7 +151,7 @@ final class FailureShares {
         for (Delay delay : delays) {
             causes.merge(delay.caller, delay.nanos, Long::sum);
             waited += delay.nanos;
-            if (waited + cost > MOST_STALL_NANOS) {
+            if (waited + cost > MAX_STALL_NANOS) {
                 long mean = waited / causes.size();
                 causes.values().removeIf(nanos -> 2 * nanos < mean);
                 return causes.keySet().containsAll(callers(open, delay.lastDelayed)) ? Set.of() : causes.keySet();

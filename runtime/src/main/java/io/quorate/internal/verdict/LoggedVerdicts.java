@@ -41,9 +41,9 @@ public final class LoggedVerdicts implements LogListener {
     private static final int EARLIER = 16;
 
     /** An applier that catches up may be millions of entries behind the log, so only the newest successes and callers stay. */
-    private static final int MOST_SUCCESSES = 1_000;
+    private static final int MAX_SUCCESSES = 1_000;
 
-    private static final int MOST_RUNS = 50_000;
+    private static final int MAX_RUNS = 50_000;
 
     /** The first verdict on each entry, by the index of that entry and by its own. */
     private final TreeMap<Long, Logged> bySubject = new TreeMap<>();
@@ -160,7 +160,7 @@ public final class LoggedVerdicts implements LogListener {
     /** After the marker, a verdict covers all earlier entries, and a leader appends one only when the previous one is decided. */
     private void noteSuccess(Logged logged) {
         successes.add(logged);
-        if (successes.size() > MOST_SUCCESSES) {
+        if (successes.size() > MAX_SUCCESSES) {
             forget(successes.remove());
         }
     }
@@ -181,7 +181,7 @@ public final class LoggedVerdicts implements LogListener {
         Run run = newest.orElse(null);
         boolean hasOrigin = run != null && block.isOf(position, run.origin);
         if (!hasOrigin || run.session != session || run.last != index - 1 || runs.isEmpty()) {
-            if (runs.size() >= MOST_RUNS) {
+            if (runs.size() >= MAX_RUNS) {
                 joinOldestRuns();
             }
             run = new Run(hasOrigin ? run.origin : originOf(block, position), session);

@@ -16,7 +16,7 @@ import java.util.Set;
 final class MarkerWait {
     private static final int LONG_TICKS = Ticks.ofMillis(3_000);
 
-    private final Surroundings replica;
+    private final VerdictContext replica;
     private final LoggedVerdicts log;
 
     /** True once the state of the start is loaded. That state may contain the marker, or a later version. */
@@ -32,7 +32,7 @@ final class MarkerWait {
     /** The time for which this replica has had its leader's log, and has found no marker in it. */
     private long waitedTicks;
 
-    MarkerWait(Surroundings replica, LoggedVerdicts log) {
+    MarkerWait(VerdictContext replica, LoggedVerdicts log) {
         this.replica = replica;
         this.log = log;
         holdsCommands = commandsMayFailAlone();

@@ -17,7 +17,7 @@ final class OpenEntrySkips {
     /** A verdict comes sooner, even if another leader has to give it. */
     private static final int LONG_TICKS = Ticks.ofMillis(3_000);
 
-    private final Surroundings replica;
+    private final VerdictContext replica;
     private final LoggedVerdicts log;
     private final Trials trials;
     /** The time for which this replica has had a leader, and has not had to load or replay. */
@@ -26,7 +26,7 @@ final class OpenEntrySkips {
     /** The operators who wait for the verdict on each entry. */
     private final TreeMap<Long, CompletableFuture<Long>> orders = new TreeMap<>();
 
-    OpenEntrySkips(Surroundings replica, LoggedVerdicts log, Trials trials) {
+    OpenEntrySkips(VerdictContext replica, LoggedVerdicts log, Trials trials) {
         this.replica = replica;
         this.log = log;
         this.trials = trials;
@@ -54,7 +54,7 @@ final class OpenEntrySkips {
     /** A new leader first gets its chance. If another member has applied the entry, this replica only lags behind the verdict. */
     private boolean lacksVerdict() {
         return trials.waitedTicks() >= LONG_TICKS
-                && ticksWithLeader >= Trials.PATIENCE_TICKS
+                && ticksWithLeader >= Trials.TIMEOUT_TICKS
                 && !replica.peers().hasAnotherApplied(replica.epoch().get().configuration(), trials.firstOpen());
     }
 

@@ -4,7 +4,7 @@ import io.quorate.internal.apply.AppliedChunk;
 import io.quorate.internal.apply.Feeder;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.state.ApplyFailure;
-import io.quorate.internal.wire.RuntimeMessage.Standing;
+import io.quorate.internal.wire.RuntimeMessage.ProgressReport;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -13,7 +13,7 @@ import java.util.Optional;
  * anyway. Such an entry has a verdict only if it has thrown somewhere. Owned by the loop.
  */
 final class UnmarkedEntries {
-    private final Surroundings replica;
+    private final VerdictContext replica;
     private final Feeder feeder;
     private final LoggedVerdicts log;
 
@@ -23,12 +23,12 @@ final class UnmarkedEntries {
     private long skipped;
 
     /** A report that this log must reach. A newer one does not replace it, or a log that always lags would never get there. */
-    private Optional<Standing> goal = Optional.empty();
+    private Optional<ProgressReport> goal = Optional.empty();
 
     /** The last entry that was applied according to a report that this log has reached. */
     private long cleared;
 
-    UnmarkedEntries(Surroundings replica, LoggedVerdicts log) {
+    UnmarkedEntries(VerdictContext replica, LoggedVerdicts log) {
         this.replica = replica;
         this.feeder = replica.feeder();
         this.log = log;
@@ -65,9 +65,9 @@ final class UnmarkedEntries {
             goal = Optional.empty();
         }
         goal = goal.or(() -> epoch.configuration().members().stream()
-                .flatMap(member -> replica.peers().standing(member).stream())
+                .flatMap(member -> replica.peers().progressReport(member).stream())
                 .filter(report -> report.applied() > cleared)
-                .max(Comparator.comparingLong(Standing::held)));
+                .max(Comparator.comparingLong(ProgressReport::held)));
         return cleared;
     }
 

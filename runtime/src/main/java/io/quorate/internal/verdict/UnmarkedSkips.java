@@ -25,7 +25,7 @@ final class UnmarkedSkips {
     /** The time for which an order waits, because the members may just have started. */
     private static final int ORDER_TICKS = Ticks.ofMillis(5_000);
 
-    private final Surroundings replica;
+    private final VerdictContext replica;
     private final LoggedVerdicts log;
     private final ApplyFailure failure;
     private final Verdict verdict;
@@ -36,7 +36,7 @@ final class UnmarkedSkips {
     /** The time for which this replica has known an order of any member. */
     private long orderedTicks;
 
-    UnmarkedSkips(Surroundings replica, LoggedVerdicts log, ApplyFailure failure) {
+    UnmarkedSkips(VerdictContext replica, LoggedVerdicts log, ApplyFailure failure) {
         this.replica = replica;
         this.log = log;
         this.failure = failure;
@@ -78,7 +78,7 @@ final class UnmarkedSkips {
             answerOrders();
         }
         replica.facts().tell(Fact.SKIP, orders.isEmpty() ? 0 : index);
-        orderedTicks = replica.facts().least(Fact.SKIP) == index ? orderedTicks + 1 : 0;
+        orderedTicks = replica.facts().min(Fact.SKIP) == index ? orderedTicks + 1 : 0;
     }
 
     private void answerOrders() {

@@ -14,7 +14,7 @@ public final class VerdictMessages {
     private VerdictMessages() {}
 
     /** Logs the stack trace of an entry that has thrown. Its values may be private, so they appear only at the debug level. */
-    static void log(Surroundings replica, Thrown thrown) {
+    static void log(VerdictContext replica, Thrown thrown) {
         LOG.warn(
                 "{}: {} has thrown at index {}, and is undone",
                 replica.me().node(),
@@ -25,7 +25,7 @@ public final class VerdictMessages {
     }
 
     /** Logs the undo of a trial that has worked, but whose verdict is different or has not come. */
-    static void logUndo(Surroundings replica, long first, long last) {
+    static void logUndo(VerdictContext replica, long first, long last) {
         LOG.info(
                 "{} undoes the unconfirmed entries {} to {}, usually because the leader has changed. It answers no clients"
                         + " until it has reloaded its last snapshot or commit, and replayed the later commands",

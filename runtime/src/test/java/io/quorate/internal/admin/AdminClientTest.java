@@ -49,7 +49,7 @@ class AdminClientTest {
     /** Gives the answers of the test. Then it is silent or closes the connection. */
     private final class Answering implements Dialer, Conversation {
         @Override
-        public Conversation dial(String address, Duration patience) throws IOException {
+        public Conversation dial(String address, Duration timeout) throws IOException {
             assertThat(address).isEqualTo("n1:7400");
             if (dialsThatEnd-- > 0) {
                 throw new EOFException("closed by the other end");
@@ -68,7 +68,7 @@ class AdminClientTest {
         }
 
         @Override
-        public Optional<ByteBuffer> hear(Duration patience) throws IOException {
+        public Optional<ByteBuffer> hear(Duration timeout) throws IOException {
             if ((answers.isEmpty() && ends) || hearingsThatEnd-- > 0) {
                 throw new EOFException("closed by the other end");
             }
@@ -109,7 +109,7 @@ class AdminClientTest {
     }
 
     @Test
-    void patienceEnds() throws IOException {
+    void timeoutEnds() throws IOException {
         answers();
         Result result = client.change(TRANSFER, progress::add);
         assertThat(((Result.Unknown) result).reason()).contains("not done within 30000 ms", "look at the status");

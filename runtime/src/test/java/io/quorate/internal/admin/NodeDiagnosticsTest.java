@@ -9,7 +9,7 @@ import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.Role;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
-import io.quorate.internal.wire.RuntimeMessage.Standing;
+import io.quorate.internal.wire.RuntimeMessage.ProgressReport;
 import io.quorate.spi.Hello;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,7 @@ class NodeDiagnosticsTest {
     }
 
     private void stands(String name, String address, long held) {
-        peerReports.heard(hello(name, address), new Standing(0, held, held, DownloadProgress.NOTHING));
+        peerReports.heard(hello(name, address), new ProgressReport(0, held, held, DownloadProgress.NOTHING));
     }
 
     private NodeView look(String address) {

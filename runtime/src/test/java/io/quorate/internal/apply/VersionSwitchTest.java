@@ -6,7 +6,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
-import io.quorate.internal.wire.RuntimeMessage.Standing;
+import io.quorate.internal.wire.RuntimeMessage.ProgressReport;
 import io.quorate.spi.Hello;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +31,7 @@ class VersionSwitchTest {
         Member from = member(name);
         Hello hello =
                 new Hello("c", from.id(), from.incarnation(), new Hello.Start(1, 1, 1), from.address(), List.of("toy"));
-        reports.heard(hello, new Standing(0, 1, 1, DownloadProgress.NOTHING, version));
+        reports.heard(hello, new ProgressReport(0, 1, 1, DownloadProgress.NOTHING, version));
     }
 
     private void ticks(int count) {

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class RulesTest {
     private static final int WANTED = 3;
-    private static final int MOST_NODES = "deep".equals(System.getProperty("tests.level")) ? 6 : 4;
-    private static final int MOST_STEPS = 20;
+    private static final int MAX_NODES = "deep".equals(System.getProperty("tests.level")) ? 6 : 4;
+    private static final int MAX_STEPS = 20;
 
     private enum Role {
         VOTER,
@@ -86,7 +86,7 @@ class RulesTest {
     /** Adds the kinds in rising order, because the order of the other nodes does not matter. */
     private static void forAll(List<Kind> kinds, int from, Consumer<Situation> check) {
         check.accept(situation(kinds));
-        for (int next = from; kinds.size() < MOST_NODES && next < KINDS.size(); next++) {
+        for (int next = from; kinds.size() < MAX_NODES && next < KINDS.size(); next++) {
             forAll(Stream.concat(kinds.stream(), Stream.of(KINDS.get(next))).toList(), next, check);
         }
     }
@@ -143,7 +143,7 @@ class RulesTest {
     private static void checkEnd(Situation first) {
         Situation now = first;
         for (int steps = 0; !Rules.steps(now).isEmpty(); steps++) {
-            assertThat(steps).as("%s", first).isLessThan(MOST_STEPS);
+            assertThat(steps).as("%s", first).isLessThan(MAX_STEPS);
             checkEachStep(now);
             now = after(now, Rules.steps(now).get(0));
         }
@@ -271,7 +271,7 @@ class RulesTest {
 
     @Test
     void theNumberOfStandbysIsLimited() {
-        List<Node> full = IntStream.range(3, 3 + Rules.MOST_STANDBYS)
+        List<Node> full = IntStream.range(3, 3 + Rules.MAX_STANDBYS)
                 .mapToObj(number -> node(number, 1, "a", 1, Condition.STEADY))
                 .toList();
         List<Node> waiting = List.of(node(99, 1, "a", 1, Condition.UNFIT));

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.EntryKind;
 import io.quorate.api.NodeId;
-import io.quorate.internal.wire.RuntimeMessage.Ranges;
-import io.quorate.internal.wire.RuntimeMessage.Want;
+import io.quorate.internal.wire.RuntimeMessage.FetchRequest;
+import io.quorate.internal.wire.RuntimeMessage.FetchResponse;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.ReconfigurationPolicy.Donors;
@@ -27,7 +27,7 @@ class EntryFetcherTest {
 
     private final EntryFetcher pulls = new EntryFetcher(Donors.ALL, new TransferSettings(CHUNK, WINDOW, 0, 0, 0));
 
-    private record Asked(NodeId donor, Want want) {}
+    private record Asked(NodeId donor, FetchRequest request) {}
 
     @BeforeEach
     void twoHaveAThousand() {
@@ -38,20 +38,20 @@ class EntryFetcherTest {
 
     private List<Asked> ask(long first, long unsynced) {
         List<Asked> asked = new ArrayList<>();
-        pulls.ask(first, Long.MAX_VALUE, unsynced, (to, want) -> asked.add(new Asked(to, want)));
+        pulls.ask(first, Long.MAX_VALUE, unsynced, (to, request) -> asked.add(new Asked(to, request)));
         return asked;
     }
 
     private void comes(NodeId from, long first, int count, int size) {
-        pulls.came(from, ranges(first, count, size));
+        pulls.came(from, response(first, count, size));
     }
 
-    private static Ranges ranges(long first, int count, int size) {
+    private static FetchResponse response(long first, int count, int size) {
         EntryBlock.Builder block = new EntryBlock.Builder();
         for (int i = 0; i < count; i++) {
             block.add(EntryBlock.of(EntryKind.COMMAND, 1, new byte[size]));
         }
-        return new Ranges(1_000, Optional.empty(), 1, EntryRange.of(first, block.build()));
+        return new FetchResponse(1_000, Optional.empty(), 1, EntryRange.of(first, block.build()));
     }
 
     @Test
@@ -59,10 +59,10 @@ class EntryFetcherTest {
         int piece = EntryFetcher.FIRST_PIECE;
         assertThat(ask(1, 0))
                 .containsExactly(
-                        new Asked(A, new Want(1, piece)),
-                        new Asked(B, new Want(piece + 1, 2 * piece)),
-                        new Asked(A, new Want(2 * piece + 1, 3 * piece)),
-                        new Asked(B, new Want(3 * piece + 1, 4 * piece)));
+                        new Asked(A, new FetchRequest(1, piece)),
+                        new Asked(B, new FetchRequest(piece + 1, 2 * piece)),
+                        new Asked(A, new FetchRequest(2 * piece + 1, 3 * piece)),
+                        new Asked(B, new FetchRequest(3 * piece + 1, 4 * piece)));
         assertThat(ask(1, 0)).isEmpty();
     }
 
@@ -71,13 +71,13 @@ class EntryFetcherTest {
         EntryFetcher fresh = new EntryFetcher(Donors.ALL, new TransferSettings(CHUNK, WINDOW, 0, 0, 0));
         fresh.sources(List.of(A, B));
         List<NodeId> asked = new ArrayList<>();
-        fresh.ask(1, Long.MAX_VALUE, 0, (to, want) -> asked.add(to));
+        fresh.ask(1, Long.MAX_VALUE, 0, (to, request) -> asked.add(to));
 
         fresh.heard(B, 1);
-        for (int i = 0; i <= PartFetcher.UNTRIED_PATIENCE; i++) {
+        for (int i = 0; i <= PartFetcher.UNTRIED_TIMEOUT; i++) {
             fresh.tick();
         }
-        fresh.ask(1, Long.MAX_VALUE, 0, (to, want) -> asked.add(to));
+        fresh.ask(1, Long.MAX_VALUE, 0, (to, request) -> asked.add(to));
 
         assertThat(asked).containsExactly(A, B);
     }
@@ -89,13 +89,13 @@ class EntryFetcherTest {
         fresh.follow(Optional.of(B));
         fresh.heard(B, 35);
         List<NodeId> asked = new ArrayList<>();
-        fresh.ask(35, 35, 0, (to, want) -> asked.add(to));
+        fresh.ask(35, 35, 0, (to, request) -> asked.add(to));
 
         fresh.heard(A, 33);
-        for (int i = 0; i <= PartFetcher.UNTRIED_PATIENCE; i++) {
+        for (int i = 0; i <= PartFetcher.UNTRIED_TIMEOUT; i++) {
             fresh.tick();
         }
-        fresh.ask(35, 35, 0, (to, want) -> asked.add(to));
+        fresh.ask(35, 35, 0, (to, request) -> asked.add(to));
 
         assertThat(asked).containsExactly(A, B);
     }
@@ -108,13 +108,13 @@ class EntryFetcherTest {
         fresh.heard(A, 34);
         fresh.heard(B, 34);
         List<NodeId> asked = new ArrayList<>();
-        fresh.ask(35, 35, 0, (to, want) -> asked.add(to));
+        fresh.ask(35, 35, 0, (to, request) -> asked.add(to));
 
         fresh.heard(B, 35);
-        for (int i = 0; i <= PartFetcher.UNTRIED_PATIENCE; i++) {
+        for (int i = 0; i <= PartFetcher.UNTRIED_TIMEOUT; i++) {
             fresh.tick();
         }
-        fresh.ask(35, 35, 0, (to, want) -> asked.add(to));
+        fresh.ask(35, 35, 0, (to, request) -> asked.add(to));
 
         assertThat(asked).containsExactly(A);
     }
@@ -147,8 +147,8 @@ class EntryFetcherTest {
         assertThat(pulls.inOrder(0)).hasSize(1);
         assertThat(ask(11, 0))
                 .first()
-                .extracting(Asked::want)
-                .extracting(Want::first)
+                .extracting(Asked::request)
+                .extracting(FetchRequest::first)
                 .isEqualTo(11L);
     }
 
@@ -156,16 +156,16 @@ class EntryFetcherTest {
     void piecesBecomeAsLargeAsDonorsGive() {
         ask(1, 0);
         comes(A, 1, 10, 100);
-        List<Want> next = ask(11, 0).stream().map(Asked::want).toList();
-        assertThat(next).allMatch(want -> want.last() - want.first() < 10);
+        List<FetchRequest> next = ask(11, 0).stream().map(Asked::request).toList();
+        assertThat(next).allMatch(request -> request.last() - request.first() < 10);
         comes(A, 11, 10, 1);
         assertThat(ask(21, 0))
-                .anyMatch(asked -> asked.want().last() - asked.want().first() >= 10);
+                .anyMatch(asked -> asked.request().last() - asked.request().first() >= 10);
     }
 
     /** Downloads from one donor, and returns the most bytes that were requested at a time. */
-    private long mostRequested(int roundTripTicks, int bytesPerTick, int entryBytes) {
-        record Answer(Want want, int count, long at) {}
+    private long maxRequested(int roundTripTicks, int bytesPerTick, int entryBytes) {
+        record Answer(FetchRequest request, int count, long at) {}
         int stored = (int) EntryRange.of(1, EntryBlock.of(EntryKind.COMMAND, 1, new byte[entryBytes]))
                 .bytes();
         EntryFetcher fetcher = new EntryFetcher(Donors.ALL, TransferSettings.DEFAULT);
@@ -173,26 +173,26 @@ class EntryFetcherTest {
         fetcher.heard(A, 1_000_000);
         Deque<Answer> answers = new ArrayDeque<>();
         long last = 0;
-        long most = 0;
+        long max = 0;
         for (long now = 0; last * stored < 5_000_000; now++) {
             while (!answers.isEmpty() && answers.peek().at <= now) {
                 Answer answer = answers.remove();
-                fetcher.came(A, ranges(answer.want.first(), answer.count, entryBytes));
+                fetcher.came(A, response(answer.request.first(), answer.count, entryBytes));
                 last += fetcher.inOrder(last).stream()
                         .mapToLong(EntryRange::count)
                         .sum();
             }
             long earliest = now + roundTripTicks;
-            fetcher.ask(last + 1, Long.MAX_VALUE, 0, (to, want) -> {
-                int count =
-                        (int) Math.min(want.last() - want.first() + 1, TransferSettings.DEFAULT.chunkBytes() / stored);
+            fetcher.ask(last + 1, Long.MAX_VALUE, 0, (to, request) -> {
+                int count = (int)
+                        Math.min(request.last() - request.first() + 1, TransferSettings.DEFAULT.chunkBytes() / stored);
                 long begin = answers.isEmpty() ? earliest : Math.max(earliest, answers.getLast().at);
-                answers.add(new Answer(want, count, begin + (long) count * stored / bytesPerTick));
+                answers.add(new Answer(request, count, begin + (long) count * stored / bytesPerTick));
             });
-            most = Math.max(most, answers.stream().mapToLong(Answer::count).sum() * stored);
+            max = Math.max(max, answers.stream().mapToLong(Answer::count).sum() * stored);
             fetcher.tick();
         }
-        return most;
+        return max;
     }
 
     @ParameterizedTest
@@ -200,7 +200,7 @@ class EntryFetcherTest {
     void aLongLinkGetsFourRequestsOfAlmostAChunk(int roundTripTicks, int entryBytes) {
         long chunk = TransferSettings.DEFAULT.chunkBytes();
 
-        assertThat(mostRequested(roundTripTicks, 1_000_000, entryBytes)).isBetween(chunk * 34 / 10, 4 * chunk);
+        assertThat(maxRequested(roundTripTicks, 1_000_000, entryBytes)).isBetween(chunk * 34 / 10, 4 * chunk);
     }
 
     @Test
@@ -208,7 +208,7 @@ class EntryFetcherTest {
         for (int roundTripTicks : new int[] {0, 4, 20}) {
             for (int bytesPerTick : new int[] {6_000, 8_000, 10_000}) {
                 for (int entryBytes : new int[] {100, 1_000, 1_900, 3_000, 60_000}) {
-                    assertThat(mostRequested(roundTripTicks, bytesPerTick, entryBytes))
+                    assertThat(maxRequested(roundTripTicks, bytesPerTick, entryBytes))
                             .as("%d ticks, %d bytes a tick, entries of %d", roundTripTicks, bytesPerTick, entryBytes)
                             .isLessThanOrEqualTo(2L * TransferSettings.DEFAULT.chunkBytes());
                 }
@@ -248,23 +248,26 @@ class EntryFetcherTest {
         comes(B, 193, 40, 100);
         pulls.lost(A);
         List<Asked> asked = ask(1, 0);
-        assertThat(asked).extracting(Asked::want).extracting(Want::first).containsExactly(1L);
+        assertThat(asked)
+                .extracting(Asked::request)
+                .extracting(FetchRequest::first)
+                .containsExactly(1L);
     }
 
     @Test
     void whoIsSilentIsGivenMoreTimeWhenItIsHeardOfAgain() {
         ask(1, 0);
-        for (int i = 0; i <= PartFetcher.PATIENCE; i++) {
+        for (int i = 0; i <= PartFetcher.TIMEOUT; i++) {
             pulls.tick();
         }
         assertThat(pulls.known()).isZero();
         pulls.heard(A, 1_000);
         assertThat(ask(1, 0)).isNotEmpty().allMatch(asked -> asked.donor().equals(A));
-        for (int i = 0; i <= PartFetcher.PATIENCE; i++) {
+        for (int i = 0; i <= PartFetcher.TIMEOUT; i++) {
             pulls.tick();
         }
         assertThat(pulls.known()).as("not late yet").isEqualTo(1_000);
-        for (int i = 0; i <= PartFetcher.PATIENCE; i++) {
+        for (int i = 0; i <= PartFetcher.TIMEOUT; i++) {
             pulls.tick();
         }
         assertThat(pulls.known()).isZero();
@@ -291,10 +294,10 @@ class EntryFetcherTest {
     void aNodeThatNeverAnswersDoesNotKeepTheLeaderFromBeingAsked() {
         NodeId silent = NodeId.of("c");
         pulls.sources(List.of(A, B, silent));
-        pulls.came(A, new Ranges(1_000, Optional.of(B), 1, EntryRange.EMPTY));
+        pulls.came(A, new FetchResponse(1_000, Optional.of(B), 1, EntryRange.EMPTY));
         pulls.heard(B, 2_000);
         List<NodeId> asked = new ArrayList<>();
-        for (int i = 0; i <= 4 * PartFetcher.PATIENCE; i++) {
+        for (int i = 0; i <= 4 * PartFetcher.TIMEOUT; i++) {
             ask(1_001, 0).forEach(one -> asked.add(one.donor));
             pulls.tick();
             pulls.heard(A, 1_000);

@@ -10,8 +10,8 @@ import io.quorate.internal.log.EntryLoader;
 import io.quorate.internal.log.FakeStorage;
 import io.quorate.internal.log.LogCache;
 import io.quorate.internal.log.LogWriter;
-import io.quorate.internal.wire.RuntimeMessage.Ranges;
-import io.quorate.internal.wire.RuntimeMessage.Want;
+import io.quorate.internal.wire.RuntimeMessage.FetchRequest;
+import io.quorate.internal.wire.RuntimeMessage.FetchResponse;
 import io.quorate.spi.Ballot;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.EntryRange;
@@ -35,7 +35,7 @@ final class EntryNet {
     static final TransferSettings BOUNDS = new TransferSettings(CHUNK, 4 * CHUNK, 1L << 30, 1L << 30, 6_000);
     static final NodeId SELF = NodeId.of("n9");
 
-    final Map<NodeId, Giver> givers = new TreeMap<>();
+    final Map<NodeId, Donor> donors = new TreeMap<>();
     final List<EntryBlock> log = new ArrayList<>();
     /** The entries on the learner's disk. */
     final List<EntryBlock> disk = new ArrayList<>();
@@ -53,53 +53,55 @@ final class EntryNet {
     private record Due(long at, Runnable arrival) {}
 
     /** A member that sends entries. */
-    final class Giver {
+    final class Donor {
         final NodeId id;
-        final List<Want> wants = new ArrayList<>();
-        final List<Ranges> given = new ArrayList<>();
+        final List<FetchRequest> requests = new ArrayList<>();
+        final List<FetchResponse> given = new ArrayList<>();
         final LogCache cache = new LogCache(0, Long.MAX_VALUE);
         final RateLimiter rate;
-        final EntryServer donor;
+        final EntryServer server;
         boolean up = true;
         boolean mute;
         int delay = 1;
         long held;
         long begins;
 
-        Giver(NodeId id, long bytesPerSecond) {
+        Donor(NodeId id, long bytesPerSecond) {
             this.id = id;
             this.rate = new RateLimiter(bytesPerSecond);
             LogWriter writer =
                     new LogWriter(new FakeStorage(), 0, Runnable::run, Runnable::run, System::nanoTime, failure -> {
                         throw new AssertionError(failure);
                     });
-            this.donor = new EntryServer(
+            this.server = new EntryServer(
                     new EntryLoader(cache, writer),
                     CHUNK,
                     rate,
-                    (to, message) -> give((Ranges) message),
+                    (to, message) -> give((FetchResponse) message),
                     peer -> behind.add(id));
         }
 
-        private void give(Ranges ranges) {
-            given.add(ranges);
-            underWay.add(new Due(now + delay, () -> learner.receive(id, ranges)));
+        private void give(FetchResponse response) {
+            given.add(response);
+            underWay.add(new Due(now + delay, () -> learner.receive(id, response)));
         }
 
-        void want(Want want) {
-            wants.add(want);
+        void request(FetchRequest request) {
+            requests.add(request);
             if (!mute) {
-                donor.want(SELF, want);
+                server.request(SELF, request);
             }
         }
 
         void turn() {
             rate.tick();
-            donor.turn(held, begins, new KnownLeader(leader, Ballot.of(1, 0, NodeId.of("n1"))));
+            server.turn(held, begins, new KnownLeader(leader, Ballot.of(1, 0, NodeId.of("n1"))));
         }
 
         long entriesGiven() {
-            return given.stream().mapToLong(ranges -> ranges.entries().count()).sum();
+            return given.stream()
+                    .mapToLong(response -> response.entries().count())
+                    .sum();
         }
     }
 
@@ -109,16 +111,16 @@ final class EntryNet {
         }
     }
 
-    Giver add(String name, long bytesPerSecond) {
-        Giver giver = new Giver(NodeId.of(name), bytesPerSecond);
-        givers.put(giver.id, giver);
-        log.forEach(entry -> giver.cache.append(giver.cache.last() + 1, entry));
-        giver.held = log.size();
-        return giver;
+    Donor add(String name, long bytesPerSecond) {
+        Donor donor = new Donor(NodeId.of(name), bytesPerSecond);
+        donors.put(donor.id, donor);
+        log.forEach(entry -> donor.cache.append(donor.cache.last() + 1, entry));
+        donor.held = log.size();
+        return donor;
     }
 
-    Giver giver(String name) {
-        return givers.get(NodeId.of(name));
+    Donor donor(String name) {
+        return donors.get(NodeId.of(name));
     }
 
     static Configuration configuration() {
@@ -137,14 +139,14 @@ final class EntryNet {
 
     void decide(EntryBlock entry) {
         log.add(entry);
-        for (Giver giver : givers.values()) {
-            giver.cache.append(giver.cache.last() + 1, entry);
-            giver.held = giver.cache.last();
+        for (Donor donor : donors.values()) {
+            donor.cache.append(donor.cache.last() + 1, entry);
+            donor.held = donor.cache.last();
         }
     }
 
     /** Starts the learner with the entries on its disk. */
-    void start(Optional<Epoch> goal, Donors donors) {
+    void start(Optional<Epoch> goal, Donors policy) {
         EntryBlock.Builder all = new EntryBlock.Builder();
         disk.forEach(all::add);
         EntryRange found = disk.isEmpty() ? EntryRange.EMPTY : EntryRange.of(base.index() + 1, all.build());
@@ -162,11 +164,11 @@ final class EntryNet {
                         found,
                         base.index() + disk.size()),
                 goal,
-                donors,
+                policy,
                 BOUNDS);
         underWay.clear();
         written = 0;
-        learner.others(givers.keySet());
+        learner.others(donors.keySet());
     }
 
     void start() {
@@ -174,8 +176,8 @@ final class EntryNet {
     }
 
     /** Tells the learner the progress of all donors. */
-    void tellStandings() {
-        givers.values().stream().filter(giver -> giver.up).forEach(giver -> learner.heard(giver.id, giver.held));
+    void reportProgress() {
+        donors.values().stream().filter(donor -> donor.up).forEach(donor -> learner.heard(donor.id, donor.held));
     }
 
     void tick() {
@@ -199,12 +201,12 @@ final class EntryNet {
             learner.persisted(written);
         }
         for (Outgoing outgoing : ready.send()) {
-            Giver giver = givers.get(outgoing.to());
-            if (giver.up) {
-                underWay.add(new Due(now + giver.delay, () -> giver.want((Want) outgoing.message())));
+            Donor donor = donors.get(outgoing.to());
+            if (donor.up) {
+                underWay.add(new Due(now + donor.delay, () -> donor.request((FetchRequest) outgoing.message())));
             }
         }
-        givers.values().stream().filter(giver -> giver.up).forEach(Giver::turn);
+        donors.values().stream().filter(donor -> donor.up).forEach(Donor::turn);
     }
 
     void run(int ticks) {

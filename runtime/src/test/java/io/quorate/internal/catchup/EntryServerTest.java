@@ -11,8 +11,8 @@ import io.quorate.internal.log.EntryLoader;
 import io.quorate.internal.log.FakeStorage;
 import io.quorate.internal.log.LogCache;
 import io.quorate.internal.log.LogWriter;
-import io.quorate.internal.wire.RuntimeMessage.Ranges;
-import io.quorate.internal.wire.RuntimeMessage.Want;
+import io.quorate.internal.wire.RuntimeMessage.FetchRequest;
+import io.quorate.internal.wire.RuntimeMessage.FetchResponse;
 import io.quorate.spi.Ballot;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.LogWrite;
@@ -29,7 +29,7 @@ class EntryServerTest {
     private static final NodeId B = NodeId.of("b");
     private static final KnownLeader LED = new KnownLeader(Optional.of(B), Ballot.of(3, 0, B));
     private static final int SIZE = 100;
-    private static final int MOST = 1_000;
+    private static final int MAX = 1_000;
 
     private final LogCache cache = new LogCache(0, Long.MAX_VALUE);
     private final FakeStorage storage = new FakeStorage();
@@ -42,22 +42,22 @@ class EntryServerTest {
     private RateLimiter rate = new RateLimiter(1L << 30);
     private EntryServer donor = donor(cache);
 
-    private record Given(NodeId to, Ranges ranges) {
+    private record Given(NodeId to, FetchResponse response) {
         long first() {
-            return ranges.entries().first();
+            return response.entries().first();
         }
 
         long last() {
-            return ranges.entries().last();
+            return response.entries().last();
         }
     }
 
     private EntryServer donor(LogCache bytes) {
         return new EntryServer(
                 new EntryLoader(bytes, writer),
-                MOST,
+                MAX,
                 rate,
-                (to, message) -> given.add(new Given(to, (Ranges) message)),
+                (to, message) -> given.add(new Given(to, (FetchResponse) message)),
                 behind::add);
     }
 
@@ -83,10 +83,10 @@ class EntryServerTest {
         rate = new RateLimiter(SIZE);
         donor = donor(cache);
         log(2);
-        donor.want(A, new Want(1, 1));
-        donor.want(A, new Want(2, 2));
+        donor.request(A, new FetchRequest(1, 1));
+        donor.request(A, new FetchRequest(2, 2));
 
-        rate.takeForSnapshot(MOST);
+        rate.takeForSnapshot(MAX);
         turn(2);
 
         assertThat(given).extracting(Given::last).containsExactly(1L);
@@ -94,11 +94,11 @@ class EntryServerTest {
 
     @Test
     void aDonorThatLoadsASnapshotOffersItForNoRequestOfBefore() {
-        donor.want(A, new Want(5, 5));
+        donor.request(A, new FetchRequest(5, 5));
         donor.turn(3, 0, LED);
         donor.turn(9, 9, LED);
         assertThat(behind).isEmpty();
-        donor.want(A, new Want(5, 5));
+        donor.request(A, new FetchRequest(5, 5));
         donor.turn(9, 9, LED);
         assertThat(behind).containsExactly(A);
     }
@@ -106,22 +106,22 @@ class EntryServerTest {
     @Test
     void nothingIsGivenThatIsNotDecidedAndOnDisk() {
         log(10);
-        donor.want(A, new Want(1, 10));
+        donor.request(A, new FetchRequest(1, 10));
         turn(4);
         assertThat(given).hasSize(1);
         assertThat(given.get(0).last()).isEqualTo(4);
-        assertThat(given.get(0).ranges().decided()).isEqualTo(4);
+        assertThat(given.get(0).response().decided()).isEqualTo(4);
     }
 
     @Test
     void aQuestionIsKeptUntilItCanBeAnswered() {
         log(10);
-        donor.want(A, new Want(5, 10));
+        donor.request(A, new FetchRequest(5, 10));
         turn(4);
         assertThat(given).as("only the name of the leader").hasSize(1);
-        assertThat(given.get(0).ranges().leader()).contains(B);
-        assertThat(given.get(0).ranges().round()).isEqualTo(3);
-        assertThat(given.get(0).ranges().entries().isEmpty()).isTrue();
+        assertThat(given.get(0).response().leader()).contains(B);
+        assertThat(given.get(0).response().round()).isEqualTo(3);
+        assertThat(given.get(0).response().entries().isEmpty()).isTrue();
         turn(4);
         turn(4);
         assertThat(given).as("the same leader is not sent twice").hasSize(1);
@@ -134,11 +134,11 @@ class EntryServerTest {
 
     @Test
     void anotherLeaderIsToldToWhoWaits() {
-        donor.want(A, new Want(5, 10));
+        donor.request(A, new FetchRequest(5, 10));
         turn(4);
         donor.turn(4, 0, KnownLeader.NONE);
         assertThat(given).hasSize(2);
-        assertThat(given.get(1).ranges().leader()).isEmpty();
+        assertThat(given.get(1).response().leader()).isEmpty();
     }
 
     /** Rounds begin again in each epoch, so a learner would ignore the next leader. */
@@ -146,11 +146,11 @@ class EntryServerTest {
     void theLeaderOfThePreviousEpochIsNotNamedInTheNextOne() {
         logOnDisk(10);
         donor = donor(new LogCache(10, 0));
-        donor.want(A, new Want(1, 10));
+        donor.request(A, new FetchRequest(1, 10));
         turn(10);
         donor.enterEpoch();
         lane.runAll();
-        Ranges last = given.get(given.size() - 1).ranges();
+        FetchResponse last = given.get(given.size() - 1).response();
         assertThat(last.entries().isEmpty()).isFalse();
         assertThat(last.leader()).isEmpty();
     }
@@ -158,11 +158,11 @@ class EntryServerTest {
     @Test
     void aLearnerWithAnotherHistoryGetsNoEntries() {
         log(10);
-        donor.want(A, new Want(5, 10, 2));
-        donor.want(B, new Want(5, 10, 1));
+        donor.request(A, new FetchRequest(5, 10, 2));
+        donor.request(B, new FetchRequest(5, 10, 1));
         turn(10);
         assertThat(given)
-                .filteredOn(answer -> !answer.ranges().entries().isEmpty())
+                .filteredOn(answer -> !answer.response().entries().isEmpty())
                 .extracting(Given::to)
                 .containsExactly(B);
     }
@@ -170,28 +170,28 @@ class EntryServerTest {
     @Test
     void anAnswerIsBoundedInBytes() {
         log(100);
-        donor.want(A, new Want(1, 100));
+        donor.request(A, new FetchRequest(1, 100));
         turn(100);
         assertThat(given).hasSize(1);
-        assertThat(given.get(0).ranges().entries().bytes()).isLessThanOrEqualTo(MOST);
+        assertThat(given.get(0).response().entries().bytes()).isLessThanOrEqualTo(MAX);
         assertThat(given.get(0).last()).isBetween(5L, 10L);
     }
 
     @Test
     void whatTheLogNoLongerHasIsASnapshotsBusinessAndWhoLeadsIsTold() {
         log(10);
-        donor.want(A, new Want(3, 10));
+        donor.request(A, new FetchRequest(3, 10));
         donor.turn(10, 5, LED);
         assertThat(behind).containsExactly(A);
         assertThat(given).hasSize(1);
-        assertThat(given.get(0).ranges().entries().isEmpty()).isTrue();
+        assertThat(given.get(0).response().entries().isEmpty()).isTrue();
         donor.turn(10, 5, LED);
         assertThat(behind).hasSize(1);
     }
 
     @Test
     void noMoreIsGivenThanTheRateAllowsAndNobodyIsForgotten() {
-        rate = new RateLimiter(MOST);
+        rate = new RateLimiter(MAX);
         donor = donor(cache);
         log(400);
         int ticks = 600;
@@ -199,17 +199,19 @@ class EntryServerTest {
         for (int i = 0; i < ticks; i++) {
             rate.tick();
             for (NodeId asker : List.of(A, B)) {
-                donor.want(asker, new Want(1 + i % 100, 100 + i % 100));
+                donor.request(asker, new FetchRequest(1 + i % 100, 100 + i % 100));
             }
             turn(400);
         }
-        bytes = given.stream().mapToLong(one -> one.ranges().entries().bytes()).sum();
-        assertThat(bytes).isBetween(5L * MOST, 8L * MOST);
+        bytes = given.stream()
+                .mapToLong(one -> one.response().entries().bytes())
+                .sum();
+        assertThat(bytes).isBetween(5L * MAX, 8L * MAX);
         long toA = given.stream()
-                .filter(one -> one.to().equals(A) && !one.ranges().entries().isEmpty())
+                .filter(one -> one.to().equals(A) && !one.response().entries().isEmpty())
                 .count();
         long toB = given.stream()
-                .filter(one -> one.to().equals(B) && !one.ranges().entries().isEmpty())
+                .filter(one -> one.to().equals(B) && !one.response().entries().isEmpty())
                 .count();
         assertThat(Math.abs(toA - toB)).isLessThanOrEqualTo(1);
     }
@@ -217,19 +219,19 @@ class EntryServerTest {
     @Test
     void oneAnswerAtATimeIsReadFromDisk() {
         logOnDisk(100);
-        rate = new RateLimiter(MOST);
+        rate = new RateLimiter(MAX);
         donor = donor(new LogCache(100, 0));
-        donor.want(A, new Want(1, 50));
-        donor.want(A, new Want(51, 100));
-        donor.want(B, new Want(1, 50));
+        donor.request(A, new FetchRequest(1, 50));
+        donor.request(A, new FetchRequest(51, 100));
+        donor.request(B, new FetchRequest(1, 50));
         turn(100);
         turn(100);
         assertThat(given)
                 .as("the waiting learner gets only the name of the leader")
-                .allMatch(one -> one.ranges().entries().isEmpty());
+                .allMatch(one -> one.response().entries().isEmpty());
         assertThat(lane.size()).isEqualTo(1);
         lane.runAll();
-        assertThat(given.stream().filter(one -> !one.ranges().entries().isEmpty()))
+        assertThat(given.stream().filter(one -> !one.response().entries().isEmpty()))
                 .extracting(Given::first)
                 .as("the next answer waits for bandwidth")
                 .containsExactly(1L);
@@ -239,7 +241,7 @@ class EntryServerTest {
     void ofTooManyQuestionsTheOldestIsForgotten() {
         log(10);
         for (int i = 1; i <= 10; i++) {
-            donor.want(A, new Want(i, i));
+            donor.request(A, new FetchRequest(i, i));
         }
         turn(10);
         assertThat(given).extracting(Given::first).containsExactly(7L, 8L, 9L, 10L);
@@ -248,17 +250,17 @@ class EntryServerTest {
     @Test
     void whatMakesNoSenseIsNotKept() {
         log(10);
-        donor.want(A, new Want(0, 5));
-        donor.want(A, new Want(6, 5));
+        donor.request(A, new FetchRequest(0, 5));
+        donor.request(A, new FetchRequest(6, 5));
         turn(10);
         assertThat(given).isEmpty();
     }
 
     @Test
     void whoAsksAnewIsToldAnewWhoLeads() {
-        donor.want(A, new Want(5, 10));
+        donor.request(A, new FetchRequest(5, 10));
         turn(4);
-        donor.want(A, new Want(5, 10));
+        donor.request(A, new FetchRequest(5, 10));
         turn(4);
         assertThat(given).as("the node may have restarted").hasSize(2);
         turn(4);
@@ -268,7 +270,7 @@ class EntryServerTest {
     @Test
     void noMoreIsGivenThanWasAskedFor() {
         log(10);
-        donor.want(A, new Want(2, 3));
+        donor.request(A, new FetchRequest(2, 3));
         turn(10);
         assertThat(given).extracting(Given::first, Given::last).containsExactly(tuple(2L, 3L));
     }
@@ -276,11 +278,11 @@ class EntryServerTest {
     @Test
     void theLogBeginsBehindItsBase() {
         log(10);
-        donor.want(A, new Want(5, 5));
-        donor.want(B, new Want(6, 6));
+        donor.request(A, new FetchRequest(5, 5));
+        donor.request(B, new FetchRequest(6, 6));
         donor.turn(10, 5, LED);
         assertThat(behind).containsExactly(A);
-        assertThat(given.stream().filter(one -> !one.ranges().entries().isEmpty()))
+        assertThat(given.stream().filter(one -> !one.response().entries().isEmpty()))
                 .extracting(Given::to)
                 .containsExactly(B);
     }
@@ -288,8 +290,8 @@ class EntryServerTest {
     @Test
     void whoIsNotToBeTalkedToAnyMoreIsGivenNothing() {
         log(10);
-        donor.want(A, new Want(5, 5));
-        donor.want(B, new Want(6, 6));
+        donor.request(A, new FetchRequest(5, 5));
+        donor.request(B, new FetchRequest(6, 6));
         donor.only(List.of(B));
         turn(10);
         assertThat(given).extracting(Given::to).containsOnly(B);

@@ -6,7 +6,7 @@ import io.quorate.api.Configuration;
 import io.quorate.api.EntryKind;
 import io.quorate.api.NodeId;
 import io.quorate.internal.data.Epoch;
-import io.quorate.internal.wire.RuntimeMessage.Want;
+import io.quorate.internal.wire.RuntimeMessage.FetchRequest;
 import io.quorate.spi.ConfigurationFormat;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Mark;
@@ -38,11 +38,11 @@ class LearnerCoreTest {
     @Test
     void everythingIsLearnedInOrderFromAllAtOnce() {
         net.start();
-        net.tellStandings();
+        net.reportProgress();
         isLearned(SECOND);
-        assertThat(net.givers.values()).allMatch(giver -> giver.entriesGiven() > 200);
-        long given = net.givers.values().stream()
-                .mapToLong(EntryNet.Giver::entriesGiven)
+        assertThat(net.donors.values()).allMatch(donor -> donor.entriesGiven() > 200);
+        long given = net.donors.values().stream()
+                .mapToLong(EntryNet.Donor::entriesGiven)
                 .sum();
         assertThat(given).as("no entry is sent twice").isEqualTo(1_000);
     }
@@ -50,17 +50,17 @@ class LearnerCoreTest {
     @Test
     void whatIsOnDiskIsNotFetchedAgainByTheNextProcess() {
         net.start();
-        net.tellStandings();
+        net.reportProgress();
         net.runUntil(() -> net.disk.size() > 300, SECOND);
         int there = net.disk.size();
-        net.givers.values().forEach(giver -> giver.wants.clear());
+        net.donors.values().forEach(donor -> donor.requests.clear());
         net.start();
-        net.tellStandings();
+        net.reportProgress();
         net.tick();
         net.tick();
-        assertThat(net.givers.values().stream().flatMap(giver -> giver.wants.stream()))
+        assertThat(net.donors.values().stream().flatMap(donor -> donor.requests.stream()))
                 .isNotEmpty()
-                .allMatch(want -> want.first() > there);
+                .allMatch(request -> request.first() > there);
         isLearned(SECOND);
     }
 
@@ -69,14 +69,14 @@ class LearnerCoreTest {
         net.leader = Optional.of(NodeId.of("n2"));
         net.start();
         net.run(5);
-        net.tellStandings();
-        net.giver("n2").given.clear();
+        net.reportProgress();
+        net.donor("n2").given.clear();
         isLearned(SECOND);
-        assertThat(net.giver("n2").entriesGiven()).isZero();
+        assertThat(net.donor("n2").entriesGiven()).isZero();
 
         net.decide(100, SIZE);
-        net.giver("n1").up = false;
-        net.giver("n3").up = false;
+        net.donor("n1").up = false;
+        net.donor("n3").up = false;
         isLearned(10 * SECOND);
     }
 
@@ -85,7 +85,7 @@ class LearnerCoreTest {
         net.leader = Optional.of(NodeId.of("n2"));
         net.start(Optional.empty(), Donors.LEADER);
         isLearned(4 * SECOND);
-        assertThat(net.giver("n1").entriesGiven() + net.giver("n3").entriesGiven())
+        assertThat(net.donor("n1").entriesGiven() + net.donor("n3").entriesGiven())
                 .as("only to learn the leader")
                 .isLessThanOrEqualTo(2);
     }
@@ -95,59 +95,59 @@ class LearnerCoreTest {
         net.leader = Optional.of(NodeId.of("n2"));
         net.start(Optional.empty(), Donors.LEADER);
         net.runUntil(() -> net.disk.size() > 100, SECOND);
-        net.giver("n2").up = false;
+        net.donor("n2").up = false;
         net.leader = Optional.of(NodeId.of("n3"));
         isLearned(20 * SECOND);
-        assertThat(net.giver("n3").entriesGiven()).isGreaterThan(500);
+        assertThat(net.donor("n3").entriesGiven()).isGreaterThan(500);
     }
 
     @Test
     void aDonorThatDiesIsReplaced() {
         net.start();
-        net.tellStandings();
+        net.reportProgress();
         net.runUntil(() -> net.disk.size() > 100, SECOND);
-        net.giver("n1").up = false;
+        net.donor("n1").up = false;
         isLearned(3 * SECOND);
     }
 
     @Test
     void aDonorThatNeverAnswersIsPassedOverThoughItIsHeardOf() {
-        net.giver("n1").mute = true;
+        net.donor("n1").mute = true;
         net.start();
         for (int i = 0; i < 60 && net.disk.size() < net.log.size(); i++) {
-            net.tellStandings();
+            net.reportProgress();
             net.run(SECOND / 2);
         }
         isLearned(1);
-        assertThat(net.giver("n1").wants.size())
+        assertThat(net.donor("n1").requests.size())
                 .as("number of requests")
-                .isLessThan(net.giver("n2").wants.size());
+                .isLessThan(net.donor("n2").requests.size());
     }
 
     @Test
     void aSlowDonorDoesNotKeepTheOthersFromGiving() {
-        net.giver("n2").delay = 3 * SECOND;
+        net.donor("n2").delay = 3 * SECOND;
         net.start();
-        net.tellStandings();
+        net.reportProgress();
         isLearned(6 * SECOND);
-        assertThat(net.giver("n1").entriesGiven() + net.giver("n3").entriesGiven())
+        assertThat(net.donor("n1").entriesGiven() + net.donor("n3").entriesGiven())
                 .isGreaterThan(900);
     }
 
     @Test
     void aDonorThatHasLessThanIsWantedOffersASnapshotAndOthersGive() {
-        net.giver("n1").begins = 500;
+        net.donor("n1").begins = 500;
         net.start();
-        net.tellStandings();
+        net.reportProgress();
         isLearned(10 * SECOND);
         assertThat(net.behind).contains(NodeId.of("n1"));
     }
 
     @Test
     void itGoesOnBehindASnapshot() {
-        net.givers.values().forEach(giver -> giver.begins = 500);
+        net.donors.values().forEach(donor -> donor.begins = 500);
         net.start();
-        net.tellStandings();
+        net.reportProgress();
         net.run(10);
         assertThat(net.disk).isEmpty();
         assertThat(net.learner.continueFrom(
@@ -164,16 +164,19 @@ class LearnerCoreTest {
 
     @Test
     void whatCameForBehindASnapshotIsTakenWithIt() {
-        net.giver("n1").mute = true;
+        net.donor("n1").mute = true;
         net.start();
-        net.tellStandings();
+        net.reportProgress();
         net.run(20);
-        long mute = net.giver("n1").wants.stream().mapToLong(Want::last).max().orElseThrow();
+        long mute = net.donor("n1").requests.stream()
+                .mapToLong(FetchRequest::last)
+                .max()
+                .orElseThrow();
         assertThat(net.learner.continueFrom(new Mark(mute, 1), EntryNet.configuration()))
                 .isTrue();
-        net.giver("n1").up = false;
-        net.giver("n2").up = false;
-        net.giver("n3").up = false;
+        net.donor("n1").up = false;
+        net.donor("n2").up = false;
+        net.donor("n3").up = false;
         net.run(5);
         assertThat(net.learner.status().last()).isGreaterThan(mute);
     }
@@ -181,7 +184,7 @@ class LearnerCoreTest {
     @Test
     void aQuestionIsOpenWhileThereIsNothingToAnswer() {
         net.start();
-        net.tellStandings();
+        net.reportProgress();
         isLearned(SECOND);
         net.run(5);
         net.decide(1, SIZE);
@@ -194,28 +197,28 @@ class LearnerCoreTest {
     @Test
     void whoIsLeftBehindForEverIsNotAskedForWhatComesNext() {
         net.start();
-        net.givers.values().forEach(giver -> giver.held = 1_000);
-        net.giver("n1").held = 40;
-        net.tellStandings();
+        net.donors.values().forEach(donor -> donor.held = 1_000);
+        net.donor("n1").held = 40;
+        net.reportProgress();
         isLearned(SECOND);
-        net.giver("n1").wants.clear();
+        net.donor("n1").requests.clear();
         for (int i = 0; i < 20; i++) {
             net.decide(1, SIZE);
-            net.giver("n1").held = 40;
+            net.donor("n1").held = 40;
             net.run(3);
         }
-        assertThat(net.giver("n1").wants).isEmpty();
+        assertThat(net.donor("n1").requests).isEmpty();
     }
 
     @Test
     void itNeverGoesBeyondItsGoalNorBeyondAStopSign() {
         Configuration next = EntryNet.configuration().nextEpoch().at(300);
         net.start(Optional.of(new Epoch(300, next)), Donors.ALL);
-        net.tellStandings();
+        net.reportProgress();
         net.run(SECOND);
         assertThat(net.disk).hasSize(300);
-        assertThat(net.givers.values().stream().flatMap(giver -> giver.wants.stream()))
-                .extracting(Want::last)
+        assertThat(net.donors.values().stream().flatMap(donor -> donor.requests.stream()))
+                .extracting(FetchRequest::last)
                 .allMatch(last -> last <= 300);
 
         net.disk.clear();
@@ -223,7 +226,7 @@ class LearnerCoreTest {
         net.decide(EntryBlock.of(EntryKind.STOP_SIGN, 1, ConfigurationFormat.encode(other)));
         net.decide(10, SIZE);
         net.start();
-        net.tellStandings();
+        net.reportProgress();
         net.run(SECOND);
         assertThat(net.disk).hasSize(1_001);
         assertThat(net.learner.hasCaughtUp()).isFalse();
@@ -233,7 +236,7 @@ class LearnerCoreTest {
     void noMoreWaitsForTheDiskThanTheWindowAllows() {
         net.diskHangs = true;
         net.start();
-        net.tellStandings();
+        net.reportProgress();
         net.run(3 * SECOND);
         long waiting = net.disk.stream().mapToLong(EntryBlock::size).sum();
         assertThat(waiting).isLessThan(EntryNet.BOUNDS.windowBytes() + 2L * 3 * EntryFetcher.AT_ONCE * EntryNet.CHUNK);
@@ -244,14 +247,14 @@ class LearnerCoreTest {
     @Test
     void onALongLinkUnderLoadItHasCaughtUpAfterAFewRoundTrips() {
         net.start();
-        net.tellStandings();
+        net.reportProgress();
         isLearned(SECOND);
-        net.givers.values().forEach(giver -> giver.delay = SECOND / 10);
+        net.donors.values().forEach(donor -> donor.delay = SECOND / 10);
         net.start();
         int ticks = 0;
         do {
             net.decide(1, 1);
-            net.tellStandings();
+            net.reportProgress();
             net.run(1);
         } while (!net.learner.hasCaughtUp() && ++ticks < 3 * SECOND);
         assertThat(ticks).isLessThan(SECOND / 2);
@@ -259,16 +262,16 @@ class LearnerCoreTest {
 
     @Test
     void anotherLearnerIsNoMeasureOfTheLog() {
-        net.givers.values().forEach(voter -> voter.up = false);
+        net.donors.values().forEach(voter -> voter.up = false);
         net.add("n8", 1L << 30).held = 1;
         net.start();
-        net.tellStandings();
+        net.reportProgress();
         net.run(SECOND / 10);
         assertThat(net.disk).hasSize(1);
         assertThat(net.learner.hasCaughtUp()).isFalse();
 
-        net.givers.values().forEach(voter -> voter.up = true);
-        net.tellStandings();
+        net.donors.values().forEach(voter -> voter.up = true);
+        net.reportProgress();
 
         assertThat(net.runUntil(net.learner::hasCaughtUp, 2 * SECOND)).isTrue();
         assertThat(net.disk).hasSize(1_000);
@@ -276,10 +279,10 @@ class LearnerCoreTest {
 
     @Test
     void withoutAnyVoterAnotherLearnerSufficesInTheEnd() {
-        net.givers.values().forEach(voter -> voter.up = false);
+        net.donors.values().forEach(voter -> voter.up = false);
         net.add("n8", 1L << 30);
         net.start();
-        net.tellStandings();
+        net.reportProgress();
 
         assertThat(net.runUntil(net.learner::hasCaughtUp, 5 * SECOND)).isTrue();
     }
@@ -288,7 +291,7 @@ class LearnerCoreTest {
     void itHasCaughtUpWhenItHasWhatAnybodyIsKnownToHave() {
         net.start();
         assertThat(net.learner.hasCaughtUp()).as("no other node has reported").isFalse();
-        net.tellStandings();
+        net.reportProgress();
         assertThat(net.learner.hasCaughtUp()).isFalse();
         isLearned(SECOND);
         net.run(2);

@@ -315,7 +315,7 @@ class SnapshotTransfersTest {
     @Test
     void whatIsFetchedIsAskedForInABoundedWindow() {
         Snapshot snapshot = atBoth();
-        long[] most = {0};
+        long[] max = {0};
         net.runUntil(
                 "n2",
                 "n1",
@@ -325,12 +325,12 @@ class SnapshotTransfersTest {
                             .map(Sent::message)
                             .filter(Fetch.class::isInstance)
                             .map(Fetch.class::cast)
-                            .forEach(fetch -> most[0] = Math.max(most[0], fetch.offset() + fetch.length() - written));
+                            .forEach(fetch -> max[0] = Math.max(max[0], fetch.offset() + fetch.length() - written));
                     net.log.clear();
                     return receiver.fetched.contains(snapshot);
                 },
                 SECOND);
-        assertThat(most[0]).isBetween(4_000L, 8_000L);
+        assertThat(max[0]).isBetween(4_000L, 8_000L);
     }
 
     @Test

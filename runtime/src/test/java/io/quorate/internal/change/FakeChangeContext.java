@@ -11,7 +11,7 @@ import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.peers.Usability.Use;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
-import io.quorate.internal.wire.RuntimeMessage.Standing;
+import io.quorate.internal.wire.RuntimeMessage.ProgressReport;
 import io.quorate.spi.Admission;
 import io.quorate.spi.Channel;
 import io.quorate.spi.Hello;
@@ -62,7 +62,7 @@ final class FakeChangeContext {
     record ConfigurationRequest(NodeId leader, long number, Configuration next) {}
 
     void stands(String name, long held) {
-        peerReports.heard(hello(member(name)), new Standing(epoch, held, held, DownloadProgress.NOTHING));
+        peerReports.heard(hello(member(name)), new ProgressReport(epoch, held, held, DownloadProgress.NOTHING));
     }
 
     /** Sets the newest configuration, and decides it. */

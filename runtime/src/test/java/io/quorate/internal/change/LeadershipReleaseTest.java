@@ -30,12 +30,12 @@ class LeadershipReleaseTest {
 
     private void ticks(int count) {
         for (int i = 0; i < count; i++) {
-            List<Member> heirs =
-                    release.heirs(voter -> replica.context.peerReports().applied(voter) >= needed);
-            if (heirs.isEmpty()) {
+            List<Member> successors =
+                    release.successors(voter -> replica.context.peerReports().applied(voter) >= needed);
+            if (successors.isEmpty()) {
                 release.stay();
             } else if (replica.leader.isPresent()) {
-                release.handOver(heirs, "lags", isUrgent);
+                release.handOver(successors, "lags", isUrgent);
             }
             release.tick();
         }

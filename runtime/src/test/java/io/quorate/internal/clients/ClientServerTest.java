@@ -385,15 +385,15 @@ class ClientServerTest extends ConfCase {
                         .sum())
                 .isEqualTo(budget / 4);
 
-        double most = 0;
+        double max = 0;
         for (FakeClient client : all) {
             client.reads = false;
             sendNotes(client, 1, 1_100);
-            most = Math.max(most, bufferedBytes());
+            max = Math.max(max, bufferedBytes());
         }
 
         long shortAnswers = 1_024L * 1_024 * 48;
-        assertThat(most).isLessThan(budget + shortAnswers);
+        assertThat(max).isLessThan(budget + shortAnswers);
         all.forEach(node::left);
         awaitReleasedMemory();
     }

@@ -27,12 +27,12 @@ class CommandInboxTest {
     }
 
     @Test
-    void gatheredCommandsWaitForTheLoopAndKeepTheirOrder() {
-        inbox.beginGathering(ENOUGH);
+    void batchedCommandsWaitForTheLoopAndKeepTheirOrder() {
+        inbox.beginBatching(ENOUGH);
         PendingCommand first = add(1, 0);
         PendingCommand second = add(1, 0);
         assertThat(taken).isEmpty();
-        inbox.endGathering();
+        inbox.endBatching();
         assertThat(taken).containsExactly(first, second);
         PendingCommand third = add(1, 0);
         assertThat(taken).containsExactly(first, second, third);
@@ -40,7 +40,7 @@ class CommandInboxTest {
 
     @Test
     void eachLargeBatchWakesTheLoop() {
-        inbox.beginGathering(ENOUGH);
+        inbox.beginBatching(ENOUGH);
         for (int batch = 0; batch < 2; batch++) {
             add(ENOUGH.bytes() / 2, 0);
             assertThat(taken).hasSize(2 * batch);
@@ -55,13 +55,13 @@ class CommandInboxTest {
         List<CommandInbox> refilled = new ArrayList<>();
         refilled.add(new CommandInbox(tasks::add, command -> {
             taken.add(command);
-            if (taken.size() < 3 * CommandInbox.MOST_PER_TASK) {
+            if (taken.size() < 3 * CommandInbox.MAX_PER_TASK) {
                 refilled.get(0).add(command);
             }
         }));
         refilled.get(0).add(new PendingCommand(new byte[0], 1));
         tasks.remove().run();
-        assertThat(taken).hasSize(CommandInbox.MOST_PER_TASK);
+        assertThat(taken).hasSize(CommandInbox.MAX_PER_TASK);
         assertThat(tasks).hasSize(1);
     }
 
@@ -87,7 +87,7 @@ class CommandInboxTest {
     @ParameterizedTest
     @ValueSource(ints = {0, Integer.MAX_VALUE})
     void anOldBatchWakesTheLoopEvenIfTheClockWrapsAround(int micros) {
-        inbox.beginGathering(ENOUGH);
+        inbox.beginBatching(ENOUGH);
         add(1, micros);
         add(1, micros + ENOUGH.micros() - 1);
         assertThat(taken).isEmpty();

@@ -121,7 +121,7 @@ class CommandQueueTest {
 
     @Test
     void bytesThatHaveCrossedTheLinksStillLimitTheLog() {
-        inFlight.window.bytes().least(64 << 20);
+        inFlight.window.bytes().min(64 << 20);
         inFlight.window.measured(String.class, 10_000, 0);
         for (int i = 1; i <= 250; i++) {
             relay(1, i, 60_000, DEADLINE);

@@ -27,8 +27,8 @@ class DistanceProbeTest {
     private long freeAt;
     private long now;
 
-    private ByteLimit add(long leastBytes, int distanceMillis, AtomicLong log) {
-        ByteLimit limit = new ByteLimit(leastBytes, 100_000);
+    private ByteLimit add(long minBytes, int distanceMillis, AtomicLong log) {
+        ByteLimit limit = new ByteLimit(minBytes, 100_000);
         limit.measured(0, 1_000L * distanceMillis);
         nodes.add(new Node(limit, new DistanceProbe(limit), log));
         return limit;

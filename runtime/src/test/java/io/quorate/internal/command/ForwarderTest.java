@@ -85,8 +85,8 @@ class ForwarderTest {
         }
     }
 
-    private void gather() {
-        path.forwarder().inbox().beginGathering(new CommandInbox.Batch(Long.MAX_VALUE, Integer.MAX_VALUE));
+    private void batch() {
+        path.forwarder().inbox().beginBatching(new CommandInbox.Batch(Long.MAX_VALUE, Integer.MAX_VALUE));
     }
 
     /** With a completed future, a callback that retries would run on the caller's thread, and overflow its stack. */
@@ -101,11 +101,11 @@ class ForwarderTest {
     }
 
     @Test
-    void commandsAreGatheredOnlyAfterSeveralOpenOnesAndUntilTheNextTick() {
+    void commandsAreBatchedOnlyAfterSeveralOpenOnesAndUntilTheNextTick() {
         lead(leader(N2, 1));
         for (String command : List.of("a", "b", "c")) {
             if (path.open().hasSeveral()) {
-                gather();
+                batch();
             }
             assertThat(propose(command)).isNotDone();
             route();
@@ -116,13 +116,13 @@ class ForwarderTest {
     }
 
     @Test
-    void closingAnswersGatheredAndLaterCommands() {
+    void closingAnswersBatchedAndLaterCommands() {
         assertThat(List.of(propose("a"), propose("b"))).noneMatch(CompletableFuture::isDone);
-        gather();
-        CompletableFuture<Outcome<Object>> gathered = propose("c");
+        batch();
+        CompletableFuture<Outcome<Object>> batched = propose("c");
         path.forwarder().close("closed");
         loop.runAll();
-        assertThat(gathered).isCompletedWithValue(new Outcome.Dropped<>("closed"));
+        assertThat(batched).isCompletedWithValue(new Outcome.Dropped<>("closed"));
         assertThat(propose("d")).isCompletedWithValue(new Outcome.Dropped<>("closed"));
     }
 

@@ -42,11 +42,11 @@ class InFlightBytesTest {
     @Test
     void bytesReturnBeforeTheSyncAndTheWindowWidensAfterIt() {
         window.decided(250_000);
-        send(1, ByteLimit.LEAST_BYTES);
+        send(1, ByteLimit.MIN_BYTES);
         assertThat(limit.room()).isZero();
         millis += 2;
         turn(last, 1);
-        assertThat(limit.room()).isGreaterThan(ByteLimit.LEAST_BYTES);
+        assertThat(limit.room()).isGreaterThan(ByteLimit.MIN_BYTES);
         millis += 248;
         turn(last, last);
         assertThat(limit.distanceMicros()).isEqualTo(2_000);
@@ -60,7 +60,7 @@ class InFlightBytesTest {
         millis += 10;
         assertThat(turn(1, 1)).as("few bytes").isFalse();
         turn(last, last);
-        send(1, ByteLimit.LEAST_BYTES * 8);
+        send(1, ByteLimit.MIN_BYTES * 8);
         bytes.tick();
         assertThat(turn(1, 1)).as("a fast disk may still answer").isFalse();
         bytes.tick();
@@ -70,7 +70,7 @@ class InFlightBytesTest {
     }
 
     /** The delivery is so late that it earns nothing. */
-    private long leastAfter(int own, int ofOthers) {
+    private long minAfter(int own, int ofOthers) {
         limit.measured(0, 1_000);
         send(own, 1_000);
         last += ofOthers;
@@ -83,7 +83,7 @@ class InFlightBytesTest {
 
     @Test
     void aThrottledNodeKeepsTheBytesThatAnyLinkCarries() {
-        assertThat(leastAfter(1_000, 0)).isBetween(250_000L, 270_000L);
+        assertThat(minAfter(1_000, 0)).isBetween(250_000L, 270_000L);
     }
 
     @Test
@@ -103,21 +103,21 @@ class InFlightBytesTest {
         bytes.reroute();
         millis += 2;
         bytes.pingReturned();
-        send(1, ByteLimit.LEAST_BYTES);
+        send(1, ByteLimit.MIN_BYTES);
         millis += 200;
         turn(last, last);
         assertThat(limit.distanceMicros()).isEqualTo(2_000);
-        assertThat(limit.room()).isEqualTo(ByteLimit.LEAST_BYTES);
+        assertThat(limit.room()).isEqualTo(ByteLimit.MIN_BYTES);
     }
 
     @Test
     void busyNodesShareThoseBytes() {
-        assertThat(leastAfter(1_000, 3_000)).isBetween(80_000L, 100_000L);
+        assertThat(minAfter(1_000, 3_000)).isBetween(80_000L, 100_000L);
     }
 
     @Test
     void anIdleNodeLosesItsShareToTheBusyOnes() {
-        leastAfter(1_000, 0);
+        minAfter(1_000, 0);
         last += 100_000;
         bytes.tick();
         turn(last, last);
@@ -126,7 +126,7 @@ class InFlightBytesTest {
 
     @Test
     void aWindowLeavesInSeveralFrames() {
-        send(1, ByteLimit.LEAST_BYTES / 4);
+        send(1, ByteLimit.MIN_BYTES / 4);
         assertThat(bytes.hasRoomInTurn()).isFalse();
         turn(1, 1);
         assertThat(bytes.hasRoomInTurn()).isTrue();
@@ -136,13 +136,13 @@ class InFlightBytesTest {
     void theBytesOfEndedCommandsReturnAfterASecond() {
         PendingCommand command = new PendingCommand(new byte[1], 1);
         open.add(command);
-        send(1, ByteLimit.LEAST_BYTES);
+        send(1, ByteLimit.MIN_BYTES);
         open.settleAll("too late");
         turn(1, 1);
         assertThat(limit.room()).isZero();
         millis += 1_001;
         turn(1, 1);
-        assertThat(limit.room()).isEqualTo(ByteLimit.LEAST_BYTES);
+        assertThat(limit.room()).isEqualTo(ByteLimit.MIN_BYTES);
     }
 
     @Test
@@ -150,8 +150,8 @@ class InFlightBytesTest {
         open.add(new PendingCommand(new byte[1], 1));
         open.add(new PendingCommand(new byte[1], 1));
         bytes.reroute();
-        assertThat(bytes.roomAfter(0)).isEqualTo(ByteLimit.LEAST_BYTES);
-        bytes.forwarded(ByteLimit.LEAST_BYTES, 1, 1);
+        assertThat(bytes.roomAfter(0)).isEqualTo(ByteLimit.MIN_BYTES);
+        bytes.forwarded(ByteLimit.MIN_BYTES, 1, 1);
         assertThat(bytes.roomAfter(1)).isZero();
     }
 
@@ -164,6 +164,6 @@ class InFlightBytesTest {
         assertThat(limit.room()).isZero();
         open.settleAll("refused");
         turn(1, 1);
-        assertThat(limit.room()).isEqualTo(ByteLimit.LEAST_BYTES - 100);
+        assertThat(limit.room()).isEqualTo(ByteLimit.MIN_BYTES - 100);
     }
 }

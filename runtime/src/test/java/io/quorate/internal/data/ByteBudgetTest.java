@@ -13,6 +13,6 @@ class ByteBudgetTest {
         assertThat(gauge.take(40, 100)).isTrue();
         gauge.release(100);
         assertThat(gauge.now()).isZero();
-        assertThat(gauge.most()).isEqualTo(100);
+        assertThat(gauge.peak()).isEqualTo(100);
     }
 }

@@ -273,7 +273,7 @@ class EpochRunTest {
                 EntryRange.EMPTY,
                 5);
         EpochRun epoch = second(new LearnerCore(setup, Optional.empty(), Donors.ALL, TransferSettings.DEFAULT));
-        RuntimeMessage led = new RuntimeMessage.Ranges(5, Optional.of(N2.id()), 1, EntryRange.EMPTY);
+        RuntimeMessage led = new RuntimeMessage.FetchResponse(5, Optional.of(N2.id()), 1, EntryRange.EMPTY);
         epoch.received(hello(N2), 0, led);
         assertThat(epoch.status().leader()).isEmpty();
         epoch.received(hello(N2), 1, led);
@@ -311,7 +311,8 @@ class EpochRunTest {
     @Test
     void aLeaderSwitchesTheVersionOnlyWhenItsConfigurationIsDecided() {
         PeerReports reports = new PeerReports();
-        reports.heard(hello(N2), new RuntimeMessage.Standing(1, 5, 5, RuntimeMessage.DownloadProgress.NOTHING, 2));
+        reports.heard(
+                hello(N2), new RuntimeMessage.ProgressReport(1, 5, 5, RuntimeMessage.DownloadProgress.NOTHING, 2));
         VersionSwitch versions = new VersionSwitch(N1.id(), 2, reports);
         requests.clock().applied(5, LogTime.BEGIN);
         role = Role.LEADER;

@@ -106,7 +106,8 @@ class ReadyExecutorTest {
     /** Returns a message with entry 1 of round 1. */
     private static Outgoing message() {
         EntryRange first = EntryRange.single(1, 1, EntryKind.COMMAND);
-        return new Outgoing(NodeId.of("n2"), Channel.RUNTIME, new RuntimeMessage.Ranges(0, Optional.empty(), 1, first));
+        return new Outgoing(
+                NodeId.of("n2"), Channel.RUNTIME, new RuntimeMessage.FetchResponse(0, Optional.empty(), 1, first));
     }
 
     /** Writes entry 1 of a round. */

@@ -13,7 +13,7 @@ import io.quorate.internal.epoch.Epochs;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.wire.RuntimeMessage.DecidedLog;
 import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
-import io.quorate.internal.wire.RuntimeMessage.Standing;
+import io.quorate.internal.wire.RuntimeMessage.ProgressReport;
 import io.quorate.internal.wire.RuntimeMessage.StateReport;
 import io.quorate.spi.Ballot;
 import io.quorate.spi.Hello;
@@ -65,7 +65,7 @@ class HealthMonitorTest {
 
     @BeforeEach
     void serveWithANewLeader() {
-        reports.heard(hello(LEADER), new Standing(0, 0, 0, DownloadProgress.NOTHING));
+        reports.heard(hello(LEADER), new ProgressReport(0, 0, 0, DownloadProgress.NOTHING));
         healthAfterATick();
         assertThat(healthAfterATick()).isEqualTo(Health.SERVING);
     }
@@ -218,7 +218,7 @@ class HealthMonitorTest {
     @Test
     void aLateReplicaStaysLateIfTheMemberThatWasAheadRestarts() {
         assertThat(statesWhileBehind(0, Integer.MAX_VALUE)).containsOnly(Health.State.CATCHING_UP);
-        reports.heard(hello(LEADER), new Standing(0, decided, 0, DownloadProgress.NOTHING));
+        reports.heard(hello(LEADER), new ProgressReport(0, decided, 0, DownloadProgress.NOTHING));
         healthAfterATick();
         applied = decided / 2;
         assertThat(healthAfterATick().state()).isEqualTo(Health.State.CATCHING_UP);
@@ -232,7 +232,7 @@ class HealthMonitorTest {
             decided++;
             applied = Math.max(applied, decided - own);
             long ofLeader = Math.max(0, decided - leader);
-            reports.heard(hello(LEADER), new Standing(0, decided, ofLeader, DownloadProgress.NOTHING));
+            reports.heard(hello(LEADER), new ProgressReport(0, decided, ofLeader, DownloadProgress.NOTHING));
             states.add(healthAfterATick().state());
         }
         return states.subList(states.size() / 2, states.size());
@@ -241,7 +241,7 @@ class HealthMonitorTest {
     @Test
     void aReplicaThatHasCaughtUpSlowlySaysWhenItServes() {
         for (int i = 0; i < Ticks.ofMillis(1_500); i++) {
-            reports.heard(hello(LEADER), new Standing(48, 48, 48, DownloadProgress.NOTHING));
+            reports.heard(hello(LEADER), new ProgressReport(48, 48, 48, DownloadProgress.NOTHING));
             healthAfterATick();
         }
         assertThat(healthAfterATick().detail()).isEqualTo("has applied 0 of 48 decided entries");

@@ -63,7 +63,7 @@ class FormationProtocolTest {
     void aFounderWaitsUntilSlowProbesOfJoinHaveEnded() {
         FormationProtocol n1 = new FormationProtocol(
                 NodeId.of("n1"), incarnation("n1"), plan("raft", "n1"), List.of("slow:1"), (to, message) -> {});
-        for (int probe = 0; probe < FormationProtocol.LEAST_PROBES; probe++) {
+        for (int probe = 0; probe < FormationProtocol.MIN_PROBES; probe++) {
             for (int i = 0; i < FormationProtocol.SEARCHING_TICKS; i++) {
                 n1.tick();
             }
@@ -88,7 +88,7 @@ class FormationProtocolTest {
         assertThat(n1.formed()).isEmpty();
         assertThat(n1.waitsFor()).contains("add the number");
 
-        for (int i = 0; i < FormationProtocol.LEAST_PROBES; i++) {
+        for (int i = 0; i < FormationProtocol.MIN_PROBES; i++) {
             n1.probed("shared:1");
         }
         n1.tick();
@@ -105,8 +105,8 @@ class FormationProtocolTest {
             n1.unresolved("late:1", FailedLookups.cacheTicks(setting));
             n1.tick();
         }
-        int least = Ticks.ofMillis(seconds * 1_000);
-        assertThat(ticks).isBetween(least, least + FormationProtocol.LEAST_PROBES + 1);
+        int min = Ticks.ofMillis(seconds * 1_000);
+        assertThat(ticks).isBetween(min, min + FormationProtocol.MIN_PROBES + 1);
     }
 
     @Test

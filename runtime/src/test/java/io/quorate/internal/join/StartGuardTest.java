@@ -149,7 +149,7 @@ class StartGuardTest implements Transport {
         for (long number : List.of(7L, 8L, 9L, Long.MAX_VALUE)) {
             Hello copy = start(number, 100 + number, Long.MAX_VALUE, number == 8 ? "a:1" : "b:1");
             assertThat(guard.heard(copy, Long.MAX_VALUE)).isFalse();
-            ticks(2 * StartGuard.PATIENCE_TICKS, original, copy);
+            ticks(2 * StartGuard.TIMEOUT_TICKS, original, copy);
             assertThat(guard.heard(copy, Long.MAX_VALUE)).isFalse();
             assertThat(told.get(0)).contains("is a copy").contains("a:1");
             assertThat(told.get(1)).startsWith("n1 ");
@@ -166,7 +166,7 @@ class StartGuardTest implements Transport {
         ticks(50, original, copy);
         assertThat(told).isNotEmpty();
         listening.clear();
-        ticks(2 * StartGuard.PATIENCE_TICKS);
+        ticks(2 * StartGuard.TIMEOUT_TICKS);
         assertThat(guard.heard(copy, 5)).isFalse();
         assertThat(guard.heard(original, 5)).isTrue();
     }
@@ -178,7 +178,7 @@ class StartGuardTest implements Transport {
         Hello moved = start(8, 12, 5, "b:1");
         listening.put("b:1", moved);
         assertThat(guard.heard(moved, 5)).isFalse();
-        ticks(StartGuard.PATIENCE_TICKS - 1, moved);
+        ticks(StartGuard.TIMEOUT_TICKS - 1, moved);
         assertThat(guard.heard(moved, 5)).isFalse();
         ticks(100, moved);
         assertThat(guard.heard(moved, 6)).isTrue();
@@ -201,7 +201,7 @@ class StartGuardTest implements Transport {
         Hello old = running(8, 11, 5);
         Hello moved = start(9, 12, 6, "b:1");
         Hello copy = start(9, 13, 5, "c:1");
-        for (int i = 0; i < StartGuard.PATIENCE_TICKS; i++) {
+        for (int i = 0; i < StartGuard.TIMEOUT_TICKS; i++) {
             guard.entering(old);
             ticks(1, old, moved);
         }
@@ -209,7 +209,7 @@ class StartGuardTest implements Transport {
         ticks(50, old, copy);
         assertThat(told.get(0)).startsWith("13 ").contains("is a copy");
         told.clear();
-        ticks(StartGuard.PATIENCE_TICKS, old, moved);
+        ticks(StartGuard.TIMEOUT_TICKS, old, moved);
         assertThat(told.get(0)).as("once the old process takes part").startsWith("12 ");
     }
 
@@ -249,9 +249,9 @@ class StartGuardTest implements Transport {
         Hello copy = start(2, 12, 0, "b:1");
         Hello other = start(3, 13, 0, "c:1");
         ticks(1, copy);
-        ticks(StartGuard.PATIENCE_TICKS - 50, other);
+        ticks(StartGuard.TIMEOUT_TICKS - 50, other);
         whileAsked = this::form;
-        ticks(StartGuard.PATIENCE_TICKS, other);
+        ticks(StartGuard.TIMEOUT_TICKS, other);
         assertThat(accepted).containsExactly(copy);
         ticks(100, other);
         assertThat(accepted).containsExactly(copy, other);
@@ -266,7 +266,7 @@ class StartGuardTest implements Transport {
         Hello original = running(8, 11, 5);
         listening.clear();
         assertThat(guard.heard(start(9, 12, 5, "b:1"), 5)).isFalse();
-        ticks(2 * StartGuard.PATIENCE_TICKS);
+        ticks(2 * StartGuard.TIMEOUT_TICKS);
         assertThat(guard.heard(original, 5)).isTrue();
         assertThat(told).isEmpty();
     }
@@ -277,11 +277,11 @@ class StartGuardTest implements Transport {
         running(8, 11, 5);
         ticks(1);
         Hello next = start(9, 12, 5, "b:1");
-        ticks(2 * StartGuard.PATIENCE_TICKS, next);
+        ticks(2 * StartGuard.TIMEOUT_TICKS, next);
         assertThat(told).isEmpty();
         listening.put("b:1", next);
         listening.remove("a:1");
-        ticks(StartGuard.PATIENCE_TICKS, next);
+        ticks(StartGuard.TIMEOUT_TICKS, next);
         assertThat(guard.heard(next, 5)).isTrue();
     }
 
@@ -291,9 +291,9 @@ class StartGuardTest implements Transport {
         running(8, 11, 5);
         ticks(1);
         Hello copy = start(9, 12, 5, "b:1");
-        ticks(2 * StartGuard.PATIENCE_TICKS, copy);
+        ticks(2 * StartGuard.TIMEOUT_TICKS, copy);
         listening.clear();
-        ticks(StartGuard.PATIENCE_TICKS / 2, copy);
+        ticks(StartGuard.TIMEOUT_TICKS / 2, copy);
         assertThat(guard.heard(copy, 5)).isFalse();
         running(9, 13, 5);
     }
@@ -411,10 +411,10 @@ class StartGuardTest implements Transport {
         Hello original = running(8, 11, 5);
         listening.clear();
         Hello copy = start(original.start().next(12, 5), "b:1");
-        ticks(StartGuard.PATIENCE_TICKS + 100, copy);
+        ticks(StartGuard.TIMEOUT_TICKS + 100, copy);
         assertThat(guard.heard(copy, 5)).isTrue();
         listening.put("a:1", original);
-        ticks(StartGuard.PATIENCE_TICKS + 100, original);
+        ticks(StartGuard.TIMEOUT_TICKS + 100, original);
         assertThat(guard.heard(original, 5)).isTrue();
     }
 
@@ -427,7 +427,7 @@ class StartGuardTest implements Transport {
         listening.clear();
         ticks(StartGuard.MEMORY_TICKS - 100, copy);
         assertThat(guard.heard(copy, 5)).isFalse();
-        ticks(StartGuard.PATIENCE_TICKS + 200, copy);
+        ticks(StartGuard.TIMEOUT_TICKS + 200, copy);
         assertThat(guard.heard(copy, 5)).isTrue();
     }
 

@@ -29,25 +29,25 @@ class LogCachePagesTest {
         int held = 0;
         for (int step = 0; step < STEPS; step++) {
             // The limit varies, because the newer blocks in the cache use a part of it.
-            int most = random.nextInt(4) == 0 ? maxBytes / 2 : maxBytes;
+            int max = random.nextInt(4) == 0 ? maxBytes / 2 : maxBytes;
             switch (random.nextInt(8)) {
                 case 0 -> truncate(pages);
                 case 1 -> beginAfter(pages);
-                default -> add(pages, most);
+                default -> add(pages, max);
             }
-            pages.keep(most);
-            assertThat(pages.bytes()).isBetween(0L, (long) most);
+            pages.keep(max);
+            assertThat(pages.bytes()).isBetween(0L, (long) max);
             held += check(pages) ? 1 : 0;
         }
         assertThat(held).as("reads that found something").isGreaterThanOrEqualTo(Math.min(maxBytes / 100, STEPS / 2));
     }
 
-    private void add(LogCachePages pages, int most) {
+    private void add(LogCachePages pages, int max) {
         int size = random.nextInt(10) == 0 ? 70_000 : 300;
         String[] payloads = random.ints(1 + random.nextInt(20), 0, 1 + random.nextInt(size))
                 .mapToObj(length -> (log.size() + ":" + random.nextInt(1000) + " ").repeat(length / 8))
                 .toArray(String[]::new);
-        pages.add(log.size() + 1, Blocks.commands("n1", 1, log.size() + 1, payloads), most);
+        pages.add(log.size() + 1, Blocks.commands("n1", 1, log.size() + 1, payloads), max);
         log.addAll(List.of(payloads));
     }
 

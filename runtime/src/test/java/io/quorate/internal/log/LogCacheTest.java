@@ -80,13 +80,13 @@ class LogCacheTest {
     @Test
     void theMostThatItHeldCountsWhatWasPutAwayToo() {
         LogCache small = new LogCache(0, 1_000);
-        long most = 0;
+        long peak = 0;
         for (int i = 1; i <= 50; i++) {
             small.append(i, block(i, "a"));
-            most = Math.max(most, small.bytes());
+            peak = Math.max(peak, small.bytes());
             small.evict(i);
         }
-        assertThat(small.mostBytes()).isEqualTo(most);
+        assertThat(small.peakBytes()).isEqualTo(peak);
     }
 
     @Test

@@ -63,10 +63,10 @@ class LogWriterTest {
         assertThat(storage.writes.get(1).cells()).containsEntry(Cell.WRITES, IdentityFormat.encode(2));
     }
 
-    private int entriesReadBehind(LogWrite write, int mostBytes) {
+    private int entriesReadBehind(LogWrite write, int maxBytes) {
         int[] count = new int[1];
         writer.write(write, () -> {});
-        writer.read(1, 20, 1, mostBytes, block -> count[0] = block.count());
+        writer.read(1, 20, 1, maxBytes, block -> count[0] = block.count());
         for (int request = 0; request < 2; request++) {
             disk.runAll();
             loop.runAll();
@@ -174,12 +174,12 @@ class LogWriterTest {
 
     @Test
     void aDiskHangsWhenOneRequestTakesTooLongAndNoLongerWhenItAnswers() {
-        for (int i = 0; i < LogWriter.PATIENCE_TICKS; i++) {
+        for (int i = 0; i < LogWriter.TIMEOUT_TICKS; i++) {
             writer.tick();
         }
         assertThat(writer.hangs()).as("idle").isFalse();
         writer.write(append(1, "a"), () -> heard.add("a, hangs: " + writer.hangs()));
-        for (int i = 1; i < LogWriter.PATIENCE_TICKS; i++) {
+        for (int i = 1; i < LogWriter.TIMEOUT_TICKS; i++) {
             writer.tick();
         }
         assertThat(writer.hangs()).isFalse();

@@ -7,7 +7,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
-import io.quorate.internal.wire.RuntimeMessage.Standing;
+import io.quorate.internal.wire.RuntimeMessage.ProgressReport;
 import io.quorate.spi.Hello;
 import io.quorate.spi.support.Ticks;
 import java.util.List;
@@ -27,9 +27,9 @@ class PeerReleasesTest {
     }
 
     private void report(Hello from) {
-        Standing standing = new Standing(0, 0, 0, DownloadProgress.NOTHING, 1);
-        reports.heard(from, standing);
-        releases.heard(from, standing);
+        ProgressReport progressReport = new ProgressReport(0, 0, 0, DownloadProgress.NOTHING, 1);
+        reports.heard(from, progressReport);
+        releases.heard(from, progressReport);
     }
 
     private void report(Hello from, String release) {

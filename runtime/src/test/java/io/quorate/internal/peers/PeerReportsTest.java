@@ -9,7 +9,7 @@ import io.quorate.api.Quorums;
 import io.quorate.internal.Nodes;
 import io.quorate.internal.wire.RuntimeMessage.DecidedLog;
 import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
-import io.quorate.internal.wire.RuntimeMessage.Standing;
+import io.quorate.internal.wire.RuntimeMessage.ProgressReport;
 import io.quorate.internal.wire.RuntimeMessage.StateReport;
 import java.util.List;
 import java.util.Optional;
@@ -30,15 +30,15 @@ class PeerReportsTest {
 
     @Test
     void aMemberIsOneOnlyUnderItsIncarnation() {
-        peerReports.heard(Nodes.hello(N4), new Standing(0, 7, 7, DownloadProgress.NOTHING));
-        assertThat(peerReports.standing(N4)).map(Standing::held).contains(7L);
-        assertThat(peerReports.standing(Nodes.member("n4", 9))).isEmpty();
+        peerReports.heard(Nodes.hello(N4), new ProgressReport(0, 7, 7, DownloadProgress.NOTHING));
+        assertThat(peerReports.progressReport(N4)).map(ProgressReport::held).contains(7L);
+        assertThat(peerReports.progressReport(Nodes.member("n4", 9))).isEmpty();
         assertThat(peerReports.reaches(Nodes.member("n4", 9))).isFalse();
     }
 
     @Test
     void aMemberThatSaysNothingForThreeSecondsCannotBeReached() {
-        peerReports.heard(Nodes.hello(N4), new Standing(0, 7, 7, DownloadProgress.NOTHING));
+        peerReports.heard(Nodes.hello(N4), new ProgressReport(0, 7, 7, DownloadProgress.NOTHING));
         pass(300);
         assertThat(peerReports.reaches(N4)).isTrue();
         pass(1);
@@ -52,7 +52,7 @@ class PeerReportsTest {
         Configuration three = Configuration.genesis("raft", List.of(n1, n2, Nodes.member("n3")));
         assertThat(peerReports.missingQuorum(three, n1.id(), true))
                 .contains("nothing can be decided until this node hears 1 more of [n2, n3]: 2 of 3 voters must agree");
-        peerReports.heard(Nodes.hello(n2), new Standing(0, 7, 7, DownloadProgress.NOTHING));
+        peerReports.heard(Nodes.hello(n2), new ProgressReport(0, 7, 7, DownloadProgress.NOTHING));
         assertThat(peerReports.missingQuorum(three, n1.id(), true)).isEmpty();
         peerReports.reported(
                 Nodes.hello(n2),
@@ -125,7 +125,7 @@ class PeerReportsTest {
         Member n2 = Nodes.member("n2");
         List<Member> voters = List.of(Nodes.member("n1"), n2, Nodes.member("n3"));
         Configuration three = Configuration.genesis("omnipaxos", voters, new Quorums(3, 1));
-        peerReports.heard(Nodes.hello(n2), new Standing(0, 7, 7, DownloadProgress.NOTHING));
+        peerReports.heard(Nodes.hello(n2), new ProgressReport(0, 7, 7, DownloadProgress.NOTHING));
         assertThat(peerReports.missingQuorum(three, NodeId.of("n1"), true)).isEmpty();
         assertThat(peerReports.missingQuorum(three, NodeId.of("n1"), false))
                 .contains("nothing can be decided until this node hears 1 more of [n3]: 3 of 3 voters must agree");
@@ -143,7 +143,7 @@ class PeerReportsTest {
     }
 
     private void hears(Member member, DownloadProgress fetched) {
-        peerReports.heard(Nodes.hello(member), new Standing(0, 7, 7, fetched));
+        peerReports.heard(Nodes.hello(member), new ProgressReport(0, 7, 7, fetched));
     }
 
     @Test

@@ -329,7 +329,7 @@ class ApplierTest {
     /** The node that was removed first is forgotten. A node that returned in the meantime is not. */
     @Test
     void ofTheDepartedSoManyAreRemembered() {
-        for (int i = 1; i <= Origins.MOST_DEPARTED + 1; i++) {
+        for (int i = 1; i <= Origins.MAX_DEPARTED + 1; i++) {
             configure(EntryKind.CONFIGURATION, member("n1", 1), member("n2", i));
             apply(commands("n2", 1, 1, "x"));
             if (i == 2) {
@@ -341,7 +341,7 @@ class ApplierTest {
                 .preface(new Mark(applier.state().applied(), 1))
                 .head()
                 .departed();
-        assertThat(departed).hasSize(Origins.MOST_DEPARTED);
+        assertThat(departed).hasSize(Origins.MAX_DEPARTED);
         assertThat(departed.subList(0, 2))
                 .extracting(one -> one.incarnation().getLeastSignificantBits())
                 .containsExactly(1L, 3L);

@@ -79,12 +79,12 @@ class SnapshotHeadTest {
                 head.version(),
                 head.configuration(),
                 head.rows(),
-                Collections.nCopies(Origins.MOST_DEPARTED + 1, one));
+                Collections.nCopies(Origins.MAX_DEPARTED + 1, one));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         many.write(out);
         assertThatThrownBy(() -> SnapshotHead.read(new ByteArrayInputStream(out.toByteArray())))
                 .isInstanceOf(MalformedException.class)
-                .hasMessageContaining("limit of " + Origins.MOST_DEPARTED);
+                .hasMessageContaining("limit of " + Origins.MAX_DEPARTED);
     }
 
     @Test

@@ -30,8 +30,8 @@ class TimersTest {
         return timers.after(ClusterTime.BEGIN, millis, COMMAND);
     }
 
-    private static List<Long> due(Timers timers, ClusterTime now, int most) {
-        return timers.due(now, most).upTo(now.calendar());
+    private static List<Long> due(Timers timers, ClusterTime now, int max) {
+        return timers.due(now, max).upTo(now.calendar());
     }
 
     @Test

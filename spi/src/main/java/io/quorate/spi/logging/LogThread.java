@@ -11,10 +11,10 @@ import org.slf4j.LoggerFactory;
  */
 final class LogThread {
     /** The limit on the lines that wait for a blocked backend. Further lines are dropped and counted. */
-    static final int MOST_LINES = 1_024;
+    static final int MAX_LINES = 1_024;
 
     private static final String NAME = "quorate-log";
-    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private record Line(String thread, Runnable call) {}
@@ -31,7 +31,7 @@ final class LogThread {
 
     /** Lets the thread make a call of the backend. Never throws, and keeps the interrupt flag. */
     synchronized void write(Runnable call) {
-        if (lines.size() >= MOST_LINES) {
+        if (lines.size() >= MAX_LINES) {
             dropped++;
             return;
         }
@@ -72,7 +72,7 @@ final class LogThread {
 
     private void await(long number) {
         boolean interrupted = false;
-        long end = System.nanoTime() + PATIENCE_NANOS;
+        long end = System.nanoTime() + TIMEOUT_NANOS;
         while (written < number && !isBehind) {
             interrupted |= waitUntil(end);
             isBehind |= written < number && System.nanoTime() - end >= 0;

@@ -12,7 +12,7 @@ public final class Nearest {
      * The length of the shortest word that is compared with the beginnings and ends of known words. Shorter ones match
      * too many.
      */
-    private static final int LEAST_PART = 3;
+    private static final int MIN_PART = 3;
 
     private Nearest() {}
 
@@ -52,7 +52,7 @@ public final class Nearest {
     }
 
     private static boolean isPart(String word, String whole) {
-        return word.length() >= LEAST_PART && (whole.startsWith(word) || whole.endsWith(word));
+        return word.length() >= MIN_PART && (whole.startsWith(word) || whole.endsWith(word));
     }
 
     /** Returns the number of letters to insert, remove, replace, or swap with their neighbour. */
@@ -68,8 +68,8 @@ public final class Nearest {
 
     private static int step(int[][] cost, String a, String b, int i, int j) {
         boolean same = a.charAt(i - 1) == b.charAt(j - 1);
-        int least = Math.min(cost[i - 1][j - 1] + (same ? 0 : 1), 1 + Math.min(cost[i - 1][j], cost[i][j - 1]));
+        int min = Math.min(cost[i - 1][j - 1] + (same ? 0 : 1), 1 + Math.min(cost[i - 1][j], cost[i][j - 1]));
         boolean swapped = i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1);
-        return swapped ? Math.min(least, cost[i - 2][j - 2] + 1) : least;
+        return swapped ? Math.min(min, cost[i - 2][j - 2] + 1) : min;
     }
 }

@@ -51,12 +51,12 @@ class LogThreadTest {
         });
         entered.join();
         List<Integer> written = new CopyOnWriteArrayList<>();
-        IntStream.range(0, 10 * LogThread.MOST_LINES).forEach(line -> log.write(() -> written.add(line)));
+        IntStream.range(0, 10 * LogThread.MAX_LINES).forEach(line -> log.write(() -> written.add(line)));
         unblocked.complete(null);
         CompletableFuture<Void> later = new CompletableFuture<>();
         while (!later.isDone()) {
             log.write(() -> later.complete(null));
         }
-        assertThat(written).isSorted().hasSize(LogThread.MOST_LINES).startsWith(0);
+        assertThat(written).isSorted().hasSize(LogThread.MAX_LINES).startsWith(0);
     }
 }

@@ -12,7 +12,7 @@ final class AlignedBuffer {
     static final int FIRST_BYTES = 256 << 10;
 
     /** Longer appends need several writes, each with its own sync. */
-    static final int MOST_BYTES = 4 << 20;
+    static final int MAX_BYTES = 4 << 20;
 
     private static final int PAGE = DiskFile.PAGE;
 
@@ -60,12 +60,12 @@ final class AlignedBuffer {
     }
 
     /**
-     * Makes room for an append, or for {@link #MOST_BYTES} of it. The first page keeps its content.
+     * Makes room for an append, or for {@link #MAX_BYTES} of it. The first page keeps its content.
      *
      * @return false if the JVM has too little direct memory
      */
     boolean reserve(long append) {
-        int bytes = (int) Math.min(append, MOST_BYTES);
+        int bytes = (int) Math.min(append, MAX_BYTES);
         int wanted = Integer.highestOneBit(bytes - 1) << 1;
         if (bytes > size && wanted < tooLarge && !growTo(wanted)) {
             tooLarge = wanted;

@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class DirectoryLock implements AutoCloseable {
     /** A start that is about to be refused holds a lock for a moment, so one failed renewal means nothing. */
-    private static final int MOST_FAILED_RENEWALS = 2;
+    private static final int MAX_FAILED_RENEWALS = 2;
 
     private static final String OWNER = ".owner";
     private static final GuardedLogger LOG = new GuardedLogger(DirectoryLock.class);
@@ -112,7 +112,7 @@ final class DirectoryLock implements AutoCloseable {
             boolean hasLock = renew(lock);
             boolean hasOwner = owner == null || renew(owner);
             failed = hasLock && hasOwner ? 0 : failed + 1;
-            isLost = failed > MOST_FAILED_RENEWALS;
+            isLost = failed > MAX_FAILED_RENEWALS;
         }
     }
 

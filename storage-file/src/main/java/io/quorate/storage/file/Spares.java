@@ -39,10 +39,10 @@ final class Spares implements AutoCloseable {
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(256 << 10).asReadOnlyBuffer();
 
     private final Disk disk;
-    private final long most;
+    private final long max;
     private final Executor executor;
     private final Trouble trouble;
-    private final Duration patience;
+    private final Duration timeout;
     private CompletableFuture<Void> work = CompletableFuture.completedFuture(null);
     /** Unused segments, oldest first; all have the same size. */
     private final Deque<Spare> former = new ArrayDeque<>();
@@ -56,15 +56,15 @@ final class Spares implements AutoCloseable {
      * Creates the object without spare files.
      *
      * @param disk the disk; closed with this object
-     * @param most the maximum size in bytes of the unused segments that are kept
-     * @param patience the time that {@link #close} waits for the disk
+     * @param max the maximum size in bytes of the unused segments that are kept
+     * @param timeout the time that {@link #close} waits for the disk
      */
-    Spares(Disk disk, long most, Executor executor, Trouble trouble, Duration patience) {
+    Spares(Disk disk, long max, Executor executor, Trouble trouble, Duration timeout) {
         this.disk = disk;
-        this.most = most;
+        this.max = max;
         this.executor = executor;
         this.trouble = trouble;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** A file that becomes a segment. */
@@ -165,7 +165,7 @@ final class Spares implements AutoCloseable {
      */
     void retire(List<SegmentHeader> oldest, long bytes) {
         for (SegmentHeader segment : oldest) {
-            if (segment.size() == bytes && (former.size() + 1) * bytes <= most) {
+            if (segment.size() == bytes && (former.size() + 1) * bytes <= max) {
                 String name = nextName();
                 remove(() -> disk.rename(segment.name(), name));
                 former.add(new Spare(name, bytes, work, bytes));
@@ -296,11 +296,11 @@ final class Spares implements AutoCloseable {
         former.clear();
         later(disk::close);
         try {
-            work.copy().orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS).join();
+            work.copy().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).join();
         } catch (CompletionException e) {
             throw new IOException(
                     e.getCause() instanceof TimeoutException
-                            ? disk.path() + ": the disk has not answered for " + patience.toSeconds()
+                            ? disk.path() + ": the disk has not answered for " + timeout.toSeconds()
                                     + " s. The directory stays locked until it answers or this process ends"
                             : disk.path() + " could not be unlocked",
                     e.getCause());

@@ -177,10 +177,10 @@ final class FaultTest {
             run.write(LogWriteOf.entries(run.state(), "x".repeat(60 << 10)));
         }
         run.write(LogWriteOf.base(run.state().last()));
-        long most = used(disk) + (700 << 10);
+        long max = used(disk) + (700 << 10);
         int[] failures = {0};
         disk.failWith(op -> {
-            if (op instanceof Op.Write && used(disk) > most) {
+            if (op instanceof Op.Write && used(disk) > max) {
                 failures[0]++;
                 throw new IOException("No space left on device");
             }

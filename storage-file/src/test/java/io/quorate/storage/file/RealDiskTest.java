@@ -164,15 +164,15 @@ final class RealDiskTest {
     /** Each size needs a larger buffer than the one before, or just fills it. Then some need several writes. */
     @Test
     void largeAppendsAreDirectAndKeepTheEarlierBytesOfTheirPage() throws IOException {
-        int most = AlignedBuffer.MOST_BYTES;
-        byte[] expected = new byte[8 * most];
+        int max = AlignedBuffer.MAX_BYTES;
+        byte[] expected = new byte[8 * max];
         try (DiskFile file = new RealDisk(root).create("a")) {
             file.write(ByteBuffer.wrap(expected), 0);
             new Random(1).nextBytes(expected);
             int at = DiskFile.PAGE - 1;
             file.appendDurably(ByteBuffer.wrap(expected, 0, at), 0);
             Linux.assume("direct writes", file.appendsDirectly());
-            for (int count : new int[] {most / 8, most / 8 + 1, most, 7, most + 3 * DiskFile.PAGE, 3 * most, 7}) {
+            for (int count : new int[] {max / 8, max / 8 + 1, max, 7, max + 3 * DiskFile.PAGE, 3 * max, 7}) {
                 List<ByteBuffer> parts =
                         List.of(ByteBuffer.wrap(expected, at, 3), ByteBuffer.wrap(expected, at + 3, count - 3));
                 assertThat(file.appendDirectly(parts, at)).as("%d bytes", count).isTrue();
@@ -208,7 +208,7 @@ final class RealDiskTest {
     @Test
     void theBufferTakesOnlyASmallPartOfTheDirectMemory() {
         AlignedBuffer buffer = new AlignedBuffer(ByteBuffer::allocateDirect, () -> 20 << 20);
-        assertThat(buffer.reserve(AlignedBuffer.MOST_BYTES)).isFalse();
+        assertThat(buffer.reserve(AlignedBuffer.MAX_BYTES)).isFalse();
         assertThat(buffer.reserve(512 << 10)).isTrue();
         assertThat(buffer.reserve((512 << 10) + 1)).isFalse();
     }

@@ -28,15 +28,15 @@ class SparesTest {
                 written.addAndGet(write.bytes().remaining());
             }
         });
-        long most = 0;
+        long max = 0;
         String payload = "x".repeat(WRITE);
         for (int i = 0; i < 4 * SEGMENT / WRITE; i++) {
             written.set(0);
             run.write(LogWriteOf.entries(run.state(), payload));
-            most = Math.max(most, written.get());
+            max = Math.max(max, written.get());
         }
         assertThat(disk.contents()).containsKey("segment-0000000005.log");
-        assertThat(most).as("bytes written for the sake of one write").isLessThan(2 * Spares.STEP + 2 * WRITE);
+        assertThat(max).as("bytes written for the sake of one write").isLessThan(2 * Spares.STEP + 2 * WRITE);
     }
 
     @Test

@@ -169,7 +169,7 @@ final class ChangedStorageTest extends StorageCluster {
                     .hasMessageContaining("withReplaced");
             start(node, storage(after, "new" + node));
             Replica<Sum> other = nodes.get(node % 3 + 1);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> other.status().canServe()
                             && other.status().waiting().stream()
                                     .anyMatch(member -> member.id().text().equals("n" + node)));

@@ -30,7 +30,7 @@ final class MixedElectionsTest extends StorageCluster {
         startWith(1, "pulse");
         List.of(2, 3).forEach(node -> startWith(node, "ble"));
         for (int node : List.of(1, 2)) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(status(node))
                             .contains("the same quorate.leader-election")
                             .doesNotContain("newer release", "all is well"));
@@ -38,7 +38,7 @@ final class MixedElectionsTest extends StorageCluster {
 
         startWith(1, "ble");
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(status(2)).contains("all is well"));
+        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(status(2)).contains("all is well"));
         assertThat(add(1)).isOne();
     }
 }

@@ -27,7 +27,7 @@ final class RefusedJoinTest extends StorageCluster {
     void theHealthNamesTheMissingNumberOfTheGroup() {
         startAlone(1, addresses.get(0) + "/7", "");
         startAlone(2, addresses.get(1) + "/7", joinFirst());
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes.get(2).status().health().detail())
                         .contains(addresses.get(0) + " of join", "add the number of the group"));
     }

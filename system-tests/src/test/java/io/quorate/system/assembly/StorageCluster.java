@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The common part of tests that run up to three nodes over real sockets, each with a storage of its choice. */
 abstract class StorageCluster {
     static final StateMachine<Sum> MACHINE = StateMachine.of(Sum::new).command(1, Add.class);
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     Path root;
@@ -79,7 +79,7 @@ abstract class StorageCluster {
     }
 
     void awaitService() {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> nodes.values()
                         .forEach(node -> assertThat(node.status().canServe())
                                 .as("%s", node.status())
@@ -87,7 +87,7 @@ abstract class StorageCluster {
     }
 
     void awaitWaitingNodes(int at, int count) {
-        await().atMost(PATIENCE).until(() -> nodes.get(at).status().waiting().size() == count);
+        await().atMost(TIMEOUT).until(() -> nodes.get(at).status().waiting().size() == count);
     }
 
     long add(int node) {

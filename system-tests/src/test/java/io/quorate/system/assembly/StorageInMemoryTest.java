@@ -45,7 +45,7 @@ final class StorageInMemoryTest extends StorageCluster {
     }
 
     private void awaitAdvice(int node, String advice) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(nodes.get(node).health().detail()).contains(advice));
     }
@@ -91,7 +91,7 @@ final class StorageInMemoryTest extends StorageCluster {
                         .map(CompletableFuture::join)
                         .filter(Outcome.Decided.class::isInstance)
                         .forEach(outcome -> last.accumulateAndGet(outcome.orThrow(), Math::max));
-                await().atMost(PATIENCE).pollInterval(Duration.ofMillis(10)).until(() -> {
+                await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(10)).until(() -> {
                     Outcome<Long> outcome = client.propose(new Add()).join();
                     if (outcome instanceof Outcome.Decided) {
                         assertThat(last.getAndSet(outcome.orThrow())).isLessThan(outcome.orThrow());
@@ -125,7 +125,7 @@ final class StorageInMemoryTest extends StorageCluster {
                 }
             });
             client.propose(new Add()).join().orThrow();
-            assertThat(applied).succeedsWithin(PATIENCE);
+            assertThat(applied).succeedsWithin(TIMEOUT);
             stop(2);
             start(1, MEMORY);
             start(2, MEMORY);
@@ -135,7 +135,7 @@ final class StorageInMemoryTest extends StorageCluster {
             start(3, MEMORY);
 
             awaitService();
-            assertThat(behind).succeedsWithin(PATIENCE).isEqualTo(0L);
+            assertThat(behind).succeedsWithin(TIMEOUT).isEqualTo(0L);
             assertThat(client.propose(new Add()).join().orThrow()).isEqualTo(1);
         }
     }
@@ -170,14 +170,14 @@ final class StorageInMemoryTest extends StorageCluster {
         List.of(1, 2, 3).forEach(node -> start(node, settings));
         awaitWaitingNodes(1, 2);
         Replica<Sum> first = nodes.get(1);
-        await().atMost(PATIENCE).until(() -> first.status().canServe());
+        await().atMost(TIMEOUT).until(() -> first.status().canServe());
         first.reconfigure(first.status().configuration().orElseThrow().withVoters("n1", "n2", "n3"))
                 .result()
                 .toCompletableFuture()
                 .join();
         awaitService();
         stop(1);
-        await().atMost(PATIENCE).until(() -> nodes.get(2).propose(new Add()).join() instanceof Outcome.Decided);
+        await().atMost(TIMEOUT).until(() -> nodes.get(2).propose(new Add()).join() instanceof Outcome.Decided);
 
         start(1, settings);
 
@@ -255,6 +255,6 @@ final class StorageInMemoryTest extends StorageCluster {
         for (int i = 0; i < 100; i++) {
             nodes.get(1).propose(new Large(new byte[1 << 19])).join().orThrow();
         }
-        await().atMost(PATIENCE).until(() -> nodes.get(1).status().base() > 0);
+        await().atMost(TIMEOUT).until(() -> nodes.get(1).status().base() > 0);
     }
 }

@@ -49,10 +49,10 @@ final class Bank {
         }
     }
 
-    record Reached(String account, long least) implements Query<Bank, Optional<Long>> {
+    record Reached(String account, long min) implements Query<Bank, Optional<Long>> {
         @Override
         public Optional<Long> ask(Bank bank) {
-            return Optional.ofNullable(bank.balances.get(account)).filter(balance -> balance >= least);
+            return Optional.ofNullable(bank.balances.get(account)).filter(balance -> balance >= min);
         }
     }
 

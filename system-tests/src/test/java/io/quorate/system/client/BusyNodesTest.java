@@ -77,7 +77,7 @@ class BusyNodesTest {
     }
 
     private Client<Desk> connect() {
-        return Clients.to(members.address("n1")).deadline(Members.PATIENCE).connect(machine);
+        return Clients.to(members.address("n1")).deadline(Members.TIMEOUT).connect(machine);
     }
 
     /** The query also outlasts the node's own deadline for reads. */
@@ -88,7 +88,7 @@ class BusyNodesTest {
                 Client<Desk> other = connect()) {
             other.propose(new Count()).join().orThrow();
             CompletableFuture<Outcome<Long>> report = slow.query(new Report());
-            await().atMost(Members.PATIENCE).until(() -> reports.get() == 1);
+            await().atMost(Members.TIMEOUT).until(() -> reports.get() == 1);
             members.replica("n2").propose(new Count()).join();
 
             assertThat(other.propose(new Count()).join()).isInstanceOf(Outcome.Decided.class);
@@ -134,12 +134,12 @@ class BusyNodesTest {
         members = new Members<>(directory, 2, machine, ALLOW + ", clients.max = 1");
         List<String> targets = List.of("n1", "n1", "n1", "n1", "n2");
         AtomicInteger turn = new AtomicInteger();
-        Dialer balancer = (address, patience) -> new ClientDialer()
-                .dial(members.address(targets.get(turn.getAndIncrement() % targets.size())), patience);
+        Dialer balancer = (address, timeout) ->
+                new ClientDialer().dial(members.address(targets.get(turn.getAndIncrement() % targets.size())), timeout);
         try (Client<Desk> first = connect();
                 Client<Desk> second = Clients.to(members.address("n1"))
                         .dialer(balancer)
-                        .deadline(Members.PATIENCE)
+                        .deadline(Members.TIMEOUT)
                         .connect(machine)) {
             first.propose(new Count()).join().orThrow();
 

@@ -82,7 +82,7 @@ class ClientCertificatesTest {
     }
 
     private static Clients clients() {
-        return Clients.to(members.address("n1")).deadline(Members.PATIENCE);
+        return Clients.to(members.address("n1")).deadline(Members.TIMEOUT);
     }
 
     private static void assertRefused(Clients clients, Subject subject, String... words) {
@@ -167,7 +167,7 @@ class ClientCertificatesTest {
     void aClientCannotAdminister() throws IOException {
         Path client = certificate(Role.CLIENT, "worker");
         assertThatThrownBy(
-                        new AdminClient(new TcpDialer().certified(client), members.address("n1"), Members.PATIENCE)
+                        new AdminClient(new TcpDialer().certified(client), members.address("n1"), Members.TIMEOUT)
                                 ::status)
                 .hasMessageContaining("only administrators may administer it");
 
@@ -178,11 +178,11 @@ class ClientCertificatesTest {
 
     /** Sends the frame with which an administrator asks for the status, and returns the kind of the answer. */
     private static byte answerToStatus(Dialer dialer) throws IOException {
-        try (var conversation = dialer.dial(members.address("n1"), Members.PATIENCE)) {
+        try (var conversation = dialer.dial(members.address("n1"), Members.TIMEOUT)) {
             conversation.say(ByteBuffer.wrap(new byte[] {1}));
             Optional<ByteBuffer> answer = Optional.empty();
             while (answer.isEmpty()) {
-                answer = conversation.hear(Members.PATIENCE);
+                answer = conversation.hear(Members.TIMEOUT);
             }
             return answer.get().get();
         }

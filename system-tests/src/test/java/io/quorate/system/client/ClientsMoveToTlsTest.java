@@ -48,7 +48,7 @@ class ClientsMoveToTlsTest {
                 new Members<>(directory.resolve("data"), NODES.size(), Bank.MACHINE, Members.PLAINTEXT + ANONYMOUS)) {
             Clients plain = Clients.to(NODES.stream().map(members::address).toArray(String[]::new))
                     .dialer(new ClientDialer(CredentialSource.none()))
-                    .deadline(Members.PATIENCE);
+                    .deadline(Members.TIMEOUT);
             try (Client<Bank> client = plain.connect(Bank.MACHINE)) {
                 restartEach(members, tls + ANONYMOUS + "transport-tcp.tls.plain = accepted", client);
             }

@@ -186,7 +186,7 @@ final class CloseRaceTest {
         isClosed = true;
 
         for (int i = 0; i < calls.size(); i++) {
-            assertThat(callers.get(i)).as(calls.get(i).name()).succeedsWithin(Members.PATIENCE);
+            assertThat(callers.get(i)).as(calls.get(i).name()).succeedsWithin(Members.TIMEOUT);
         }
         assertThat(answeredLate)
                 .as("calls after close() that returned an open future")

@@ -116,11 +116,11 @@ class GroupsTest {
     }
 
     private static void awaitServing(Replica<?> replica) {
-        await().atMost(Members.PATIENCE).until(() -> replica.status().canServe());
+        await().atMost(Members.TIMEOUT).until(() -> replica.status().canServe());
     }
 
     private Clients clients(String address) {
-        return Clients.to(address).tls(worker).deadline(Members.PATIENCE);
+        return Clients.to(address).tls(worker).deadline(Members.TIMEOUT);
     }
 
     @Test
@@ -138,7 +138,7 @@ class GroupsTest {
                     .isEqualTo(1);
         }
         var dialer = new TcpDialer().certified(certificates.issue(Role.ADMIN, "anna"));
-        assertThat(new AdminClient(dialer, address("n1", 2), Members.PATIENCE)
+        assertThat(new AdminClient(dialer, address("n1", 2), Members.TIMEOUT)
                         .status()
                         .cluster())
                 .isEqualTo("shop/2");
@@ -170,7 +170,7 @@ class GroupsTest {
                             .isEqualTo(++sent[0]);
 
             var unused = fragile.get(0).propose(new Break());
-            await().atMost(Members.PATIENCE)
+            await().atMost(Members.TIMEOUT)
                     .until(() -> fragile.get(0).status().health().state() == Health.State.DEGRADED);
             deposit.run();
             fragile.forEach(Replica::close);

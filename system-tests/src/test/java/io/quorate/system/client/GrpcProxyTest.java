@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("search")
 final class GrpcProxyTest {
     private static final Path NGINX = Path.of("/usr/sbin/nginx");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** The same as in docs/grpc.md. */
     private static final String SERVER = """
@@ -72,7 +72,7 @@ final class GrpcProxyTest {
         IntStream.range(0, 3).forEach(this::start);
         Clients clients = Clients.to(proxied.get(0) + "/7")
                 .dialer(new GrpcDialer(CredentialSource.none()))
-                .deadline(PATIENCE);
+                .deadline(TIMEOUT);
         try (Child nginx = startProxy();
                 Client<Bank> client = clients.connect(Bank.MACHINE)) {
             // Together, these commands exceed every buffer and window on their way.
@@ -80,17 +80,17 @@ final class GrpcProxyTest {
             for (int i = 1; i <= 100; i++) {
                 assertThat(client.propose(large).join().orThrow()).isEqualTo(i);
             }
-            assertThatThrownBy(() -> new GrpcDialer(CredentialSource.none()).dial(proxied.get(0) + "/7", PATIENCE))
+            assertThatThrownBy(() -> new GrpcDialer(CredentialSource.none()).dial(proxied.get(0) + "/7", TIMEOUT))
                     .hasMessageContaining("refuses administration from other machines");
             new GrpcDialer(CredentialSource.none())
-                    .dial(direct.get(0) + "/7", PATIENCE)
+                    .dial(direct.get(0) + "/7", TIMEOUT)
                     .close();
 
             for (int i = 0; i < 3; i++) {
                 replicas.get(i).close();
                 assertThat(client.propose(large).join().orThrow()).isEqualTo(101 + i);
                 Replica<Bank> restarted = start(i);
-                await().atMost(PATIENCE).until(() -> restarted.status().canServe());
+                await().atMost(TIMEOUT).until(() -> restarted.status().canServe());
             }
             assertThat(nginx.output()).doesNotContain("too large");
         }
@@ -104,15 +104,15 @@ final class GrpcProxyTest {
         String servers = "upstream nodes { server " + String.join("; server ", direct) + "; }\n"
                 + String.format(Locale.ROOT, SERVER, balancer, "nodes");
         Dialer grpc = new GrpcDialer(CredentialSource.none()).forClients();
-        Dialer firewall = (address, patience) -> address.startsWith(balancer)
-                ? grpc.dial(address, patience)
+        Dialer firewall = (address, timeout) -> address.startsWith(balancer)
+                ? grpc.dial(address, timeout)
                 : new CompletableFuture<Dialer.Conversation>()
-                        .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
+                        .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                         .join();
         try (Child members = startProxy();
                 Client<Bank> client =
                         Clients.to(balancer + "/7").dialer(firewall).open(Bank.MACHINE)) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> replicas.stream().allMatch(one -> one.status().canServe()));
             for (int sum = 1; sum <= 5; sum++) {
                 try (Child restarted = startNginx("balancer", servers)) {

@@ -149,7 +149,7 @@ final class GrpcServiceTest {
         Client<Bank> connect() {
             return Clients.to(address)
                     .dialer(new GrpcDialer(CredentialSource.none()))
-                    .deadline(Members.PATIENCE)
+                    .deadline(Members.TIMEOUT)
                     .connect(Bank.MACHINE);
         }
     }
@@ -180,7 +180,7 @@ final class GrpcServiceTest {
         for (int i = 0; i < nodes; i++) {
             hosts.add(new Host(i, ports));
         }
-        await().atMost(Members.PATIENCE)
+        await().atMost(Members.TIMEOUT)
                 .until(() -> hosts.stream()
                         .allMatch(host -> host.replica.propose(DEPOSIT).join() instanceof Outcome.Decided));
         return hosts.stream()
@@ -197,7 +197,7 @@ final class GrpcServiceTest {
                     .isEqualTo(3);
             host.replica.close();
             assertThat(host.shared.isShutdown()).isFalse();
-            assertThatThrownBy(() -> new GrpcDialer(CredentialSource.none()).dial(host.address, Members.PATIENCE))
+            assertThatThrownBy(() -> new GrpcDialer(CredentialSource.none()).dial(host.address, Members.TIMEOUT))
                     .hasCauseInstanceOf(ConnectException.class);
         }
     }
@@ -221,7 +221,7 @@ final class GrpcServiceTest {
                     .flatMap(host -> Stream.generate(host::pay).limit(4 * THREADS))
                     .toList();
             assertThat(CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new)))
-                    .succeedsWithin(Members.PATIENCE);
+                    .succeedsWithin(Members.TIMEOUT);
             assertThat(calls).extracting(CompletableFuture::join).containsOnly("Decided");
         }
         assertThat(leader.replica.status().role()).isEqualTo(Role.LEADER);
@@ -236,11 +236,11 @@ final class GrpcServiceTest {
         headers.put(STAY_OPEN, "true");
         call.start(new ClientCall.Listener<>() {}, headers);
         call.halfClose();
-        await().atMost(Members.PATIENCE).until(() -> !handlerThreads.isEmpty());
+        await().atMost(Members.TIMEOUT).until(() -> !handlerThreads.isEmpty());
 
         call.cancel("the caller has left", null);
 
-        assertThat(listenerThread).succeedsWithin(Members.PATIENCE).asString().startsWith("grpc-default-executor");
+        assertThat(listenerThread).succeedsWithin(Members.TIMEOUT).asString().startsWith("grpc-default-executor");
     }
 
     @Test

@@ -123,7 +123,7 @@ final class IncompatibleStreamsTest {
         refuse("it belongs to cluster shop, not to bank");
         refuse(OLD.mismatch("n3", "the other end", Release.PRESENT));
         refuse(OLD.mismatch("n2", "the other end", Release.PRESENT));
-        await().atMost(Members.PATIENCE).until(() -> !reports.isEmpty());
+        await().atMost(Members.TIMEOUT).until(() -> !reports.isEmpty());
         assertThat(reports).containsExactly("n2 0.4.0");
     }
 

@@ -42,7 +42,7 @@ class LargeDocumentsTest {
                                         certificates.issue(Role.NODE, "n1").toString())
                         : "clients.allow.anonymous = [bank]");
         try (Members<Bank> members = new Members<>(directory, 1, Bank.MACHINE, settings)) {
-            Clients plain = Clients.to(members.address("n1")).deadline(Members.PATIENCE);
+            Clients plain = Clients.to(members.address("n1")).deadline(Members.TIMEOUT);
             Clients dialling = transport.equals("grpc") ? plain.dialer(new GrpcDialer()) : plain;
             Clients clients = hasCertificates ? dialling.tls(certificates.issue(Role.CLIENT, "till")) : dialling;
             try (Client<Bank> client = clients.connect(Bank.MACHINE)) {

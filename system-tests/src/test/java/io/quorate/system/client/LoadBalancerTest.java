@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("search")
 final class LoadBalancerTest {
     private static final String NGINX_STREAM = "/usr/lib/nginx/modules/ngx_stream_module.so";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration LEASE = Duration.ofSeconds(10);
     private static final int CLIENTS = 9;
 
@@ -133,7 +133,7 @@ final class LoadBalancerTest {
         long before = users.get(0).counter("orders").add(1_000).join().orThrow();
         for (int round = 0; round < 4; round++) {
             // A client shortens its pauses again once a node has served it for a second.
-            await().during(Duration.ofMillis(1_500)).atMost(PATIENCE).until(this::areAllServed);
+            await().during(Duration.ofMillis(1_500)).atMost(TIMEOUT).until(this::areAllServed);
             int connections = front.connections();
             long began = System.nanoTime();
             front.disconnect();
@@ -170,9 +170,9 @@ final class LoadBalancerTest {
         follower = own(Child.java(Node.class)
                 .add(settings(3, "shop", members.toString()), Integer.toString(healthPort))
                 .start(directory.resolve("n3.log")));
-        await().atMost(PATIENCE).until(() -> follower.output().contains("the follower serves"));
+        await().atMost(TIMEOUT).until(() -> follower.output().contains("the follower serves"));
         await().during(Duration.ofSeconds(2))
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> first.stream().allMatch(one -> one.status().canServe()));
         firewalls.forEach(Relay::ignoreNewConnections);
         return first;
@@ -201,7 +201,7 @@ final class LoadBalancerTest {
     }
 
     private static void awaitService(Replica<?> replica) {
-        await().atMost(PATIENCE).until(() -> replica.status().canServe());
+        await().atMost(TIMEOUT).until(() -> replica.status().canServe());
     }
 
     private static String host(int number) {
@@ -237,11 +237,11 @@ final class LoadBalancerTest {
             balancer.close();
         }
         balancer = own(command.start(directory.resolve(program + ".log")));
-        await().atMost(PATIENCE).ignoreExceptions().untilAsserted(() -> {
+        await().atMost(TIMEOUT).ignoreExceptions().untilAsserted(() -> {
             assertThat(balancer.isAlive()).as(balancer::output).isTrue();
             new Socket(host(9), port).close();
         });
-        await().during(Duration.ofMillis(200)).atMost(PATIENCE).until(this::areAllServed);
+        await().during(Duration.ofMillis(200)).atMost(TIMEOUT).until(this::areAllServed);
     }
 
     private <T extends AutoCloseable> T own(T resource) {

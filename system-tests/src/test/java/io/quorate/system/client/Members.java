@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 
 /** A cluster with real sockets and files in this process. In the settings, NODE stands for the name of each node. */
 final class Members<S> implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** Begins the settings of a node that has no credentials. The tests' own secret would otherwise apply. */
     static final String PLAINTEXT = "# plaintext\n";
@@ -39,7 +39,7 @@ final class Members<S> implements AutoCloseable {
             addresses.put("n" + i, FreePorts.address());
         }
         addresses.keySet().forEach(this::start);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() ->
                         replicas.values().stream().allMatch(one -> one.status().canServe()));
     }
@@ -52,7 +52,7 @@ final class Members<S> implements AutoCloseable {
     void restart(String node, String changed) {
         replica(node).close();
         start(node, changed);
-        await().atMost(PATIENCE).until(() -> replica(node).status().canServe());
+        await().atMost(TIMEOUT).until(() -> replica(node).status().canServe());
     }
 
     void start(String node, String own) {

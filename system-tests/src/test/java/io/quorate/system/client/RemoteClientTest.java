@@ -51,7 +51,7 @@ class RemoteClientTest {
     }
 
     private static Clients to(Members<?> members) {
-        return Clients.to(members.address("n1")).deadline(Members.PATIENCE);
+        return Clients.to(members.address("n1")).deadline(Members.TIMEOUT);
     }
 
     private static void assertRefused(Runnable connect, Subject subject, String... words) {

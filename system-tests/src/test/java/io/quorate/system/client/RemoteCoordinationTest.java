@@ -66,8 +66,8 @@ class RemoteCoordinationTest {
     }
 
     private Coordination worker() {
-        return keep(Coordination.of(keep(
-                Clients.to(members.address("n1")).deadline(Members.PATIENCE).connect(MACHINE))));
+        return keep(Coordination.of(
+                keep(Clients.to(members.address("n1")).deadline(Members.TIMEOUT).connect(MACHINE))));
     }
 
     /** Returns when the cluster has applied the earlier requests of this worker, which are sent in order. */

@@ -51,7 +51,7 @@ class RightsTest {
         Path own = directory.resolve("cluster" + clusters++);
         try (var members = new Members<>(own, 1, release, "clients.allow.anonymous = [" + rights + "]");
                 var client = Clients.to(members.address("n1"))
-                        .deadline(Members.PATIENCE)
+                        .deadline(Members.TIMEOUT)
                         .connect(release)) {
             requests.accept(client);
         }

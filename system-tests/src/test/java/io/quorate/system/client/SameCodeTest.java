@@ -43,7 +43,7 @@ class SameCodeTest {
     @BeforeAll
     static void start(@TempDir Path directory) {
         members = new Members<>(directory, 3, Bank.MACHINE, "clients.allow.anonymous = [bank, subscribe]");
-        remote = Clients.to(members.address("n1")).deadline(Members.PATIENCE).connect(Bank.MACHINE);
+        remote = Clients.to(members.address("n1")).deadline(Members.TIMEOUT).connect(Bank.MACHINE);
     }
 
     @AfterAll
@@ -108,7 +108,7 @@ class SameCodeTest {
     @MethodSource("clients")
     void aQueryThatThrowsFailsOnlyItsFuture(Client<Bank> client) {
         assertThat(client.query(new Statement(-1)))
-                .failsWithin(Members.PATIENCE)
+                .failsWithin(Members.TIMEOUT)
                 .withThrowableThat()
                 .withMessageContaining("count is negative");
         assertThat(client.query(new Statement(3 << 20)).join().orThrow()).hasSize(3 << 20);

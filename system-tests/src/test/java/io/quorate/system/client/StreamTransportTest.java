@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes and clients on a {@link StreamTransport} whose connections all come from other machines. */
 final class StreamTransportTest {
-    private static final Duration PATIENCE = Members.PATIENCE;
+    private static final Duration TIMEOUT = Members.TIMEOUT;
 
     @TempDir
     Path directory;
@@ -80,7 +80,7 @@ final class StreamTransportTest {
     private TransportNode node(String name, Streams streams) throws IOException {
         Hello hello = new Hello(
                 "bank", NodeId.of(name), UUID.randomUUID(), new Hello.Start(1, 1, 1), name + ":1", List.of("raft"));
-        TransportNode node = new TransportNode(hello, new StreamTransport(streams), PATIENCE);
+        TransportNode node = new TransportNode(hello, new StreamTransport(streams), TIMEOUT);
         opened.push(node::close);
         return node.start();
     }
@@ -93,9 +93,9 @@ final class StreamTransportTest {
     void aClientNeedsNoRightsOfAnAdministrator() {
         startReplica("");
         Client<Bank> client = closedLater(
-                Clients.to("n1:1").dialer(dialer()).deadline(PATIENCE).connect(Bank.MACHINE));
+                Clients.to("n1:1").dialer(dialer()).deadline(TIMEOUT).connect(Bank.MACHINE));
         assertThat(client.propose(new Bank.Deposit("anna", 3)).join().orThrow()).isEqualTo(3);
-        assertThatThrownBy(() -> dialer().dial("n1:1", PATIENCE)).hasMessageContaining("admin.insecure");
+        assertThatThrownBy(() -> dialer().dial("n1:1", TIMEOUT)).hasMessageContaining("admin.insecure");
     }
 
     @Test
@@ -103,11 +103,11 @@ final class StreamTransportTest {
         startReplica("admin.insecure = true, clients.max = 260");
         Dialer clients = dialer().forClients();
         for (int i = 0; i < 260; i++) {
-            assertThat(closedLater(clients.dial("n1:1", PATIENCE)).isDuplex()).isTrue();
+            assertThat(closedLater(clients.dial("n1:1", TIMEOUT)).isDuplex()).isTrue();
             closedLater(new Remote().connect("n1:1"));
         }
-        assertThatThrownBy(() -> clients.dial("n1:1", PATIENCE)).hasMessageContaining("clients.max");
-        closedLater(dialer().dial("n1:1", PATIENCE));
+        assertThatThrownBy(() -> clients.dial("n1:1", TIMEOUT)).hasMessageContaining("clients.max");
+        closedLater(dialer().dial("n1:1", TIMEOUT));
         TransportNode peer = node("n2", new Remote());
         peer.transport().dial(Map.of(NodeId.of("n1"), "n1:1"));
         peer.awaitConnected(NodeId.of("n1"));
@@ -134,7 +134,7 @@ final class StreamTransportTest {
             }
         });
         assertThat(dialing.transport().probe("n2:1"))
-                .failsWithin(PATIENCE)
+                .failsWithin(TIMEOUT)
                 .withThrowableThat()
                 .withCauseInstanceOf(UnknownHostException.class);
         dialing.dial(accepting);

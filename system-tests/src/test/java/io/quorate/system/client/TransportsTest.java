@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("process")
 @Tag("search")
 final class TransportsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     @TempDir
     Path directory;
@@ -66,12 +66,12 @@ final class TransportsTest {
             }
             assertThat(sold.get().join()).as("a query without its right").isInstanceOf(Outcome.Dropped.class);
 
-            await().atMost(PATIENCE).until(() -> run("admin", "anna", "transfer", "n1") == 0);
+            await().atMost(TIMEOUT).until(() -> run("admin", "anna", "transfer", "n1") == 0);
             nodes.get("n1").kill();
             assertThat(sold.add(1).join().orThrow()).isEqualTo(51);
 
             start("n4");
-            await().atMost(PATIENCE).until(() -> run("admin", "anna", "add-learner", "n4") == 0);
+            await().atMost(TIMEOUT).until(() -> run("admin", "anna", "add-learner", "n4") == 0);
             assertThat(nodes.get("n4").output()).contains("fetches the snapshot");
             assertThat(run("admin", "anna", "reconfigure", "--voters=n2,n3,n4", "--protocol=omnipaxos"))
                     .isZero();
@@ -105,9 +105,9 @@ final class TransportsTest {
                     Coordination till = Coordination.of(client)) {
                 assertThat(till.counter("sold").add(1).join().orThrow()).isEqualTo(++expected);
             }
-            await().atMost(PATIENCE).until(() -> run("admin", "anna", "check") == 0);
+            await().atMost(TIMEOUT).until(() -> run("admin", "anna", "check") == 0);
             nodes.values().forEach(Child::terminate);
-            await().atMost(PATIENCE).until(() -> nodes.values().stream().noneMatch(Child::isAlive));
+            await().atMost(TIMEOUT).until(() -> nodes.values().stream().noneMatch(Child::isAlive));
         }
     }
 
@@ -151,14 +151,14 @@ final class TransportsTest {
                 .in(directory)
                 .start(directory.resolve(node + ".log"));
         nodes.put(node, child);
-        await().atMost(PATIENCE).until(() -> !child.isAlive() || child.output().contains("has started"));
+        await().atMost(TIMEOUT).until(() -> !child.isAlive() || child.output().contains("has started"));
         assertThat(child.isAlive()).as(child.output()).isTrue();
     }
 
     private Client<?> client(String name) {
         Clients clients = Clients.to(addresses.get("n2"))
                 .tls(Path.of(file("certs"), name))
-                .deadline(PATIENCE);
+                .deadline(TIMEOUT);
         return (transport.equals("grpc") ? clients.dialer(new GrpcDialer()) : clients).connect(Coordination.MACHINE);
     }
 

@@ -37,7 +37,7 @@ final class WrongSecretTest {
     }
 
     private static void awaitHealth(Replica<?> replica, String... parts) {
-        await().atMost(Members.PATIENCE)
+        await().atMost(Members.TIMEOUT)
                 .untilAsserted(() -> assertThat(replica.health().detail()).contains(parts));
     }
 
@@ -71,7 +71,7 @@ final class WrongSecretTest {
                     directory.resolve("right/secret"),
                     directory.resolve("wrong/secret"),
                     StandardCopyOption.REPLACE_EXISTING);
-            await().atMost(Members.PATIENCE).untilAsserted(() -> {
+            await().atMost(Members.TIMEOUT).untilAsserted(() -> {
                 assertThat(members.replica("n1").status().canServe()).isTrue();
                 assertThat(members.replica("n1").health().detail()
                                 + members.replica("n2").health().detail())

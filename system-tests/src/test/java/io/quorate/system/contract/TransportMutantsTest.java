@@ -126,7 +126,7 @@ final class TransportMutantsTest {
             closeWaitsForTheReception | closes during a call of the reception | StreamVisitor | transport.call(() -> reception.get().asked(this, request)); | reception.get().asked(this, request);
             whatAVisitorAsksIsAnsweredInOrder | loses an empty request | StreamDialer | channel.write(List.of(request)); | if (request.hasRemaining()) { channel.write(List.of(request)); }
             theEndOfTheNodeIsNoticed | hides that a request is lost | StreamDialer | channel.write(List.of(request)); | channel.send(List.of(request));
-            whereNobodyListensNobodyRefuses | dials for ever | StreamDialer | task.get(patience.toNanos(), TimeUnit.NANOSECONDS) | task.get(1, TimeUnit.DAYS)
+            whereNobodyListensNobodyRefuses | dials for ever | StreamDialer | task.get(timeout.toNanos(), TimeUnit.NANOSECONDS) | task.get(1, TimeUnit.DAYS)
             aProbeOfASilentListenerEnds | sends no signs of life | FrameChannel | while (waiting.isEmpty() && !isClosed && System.nanoTime() - end < 0) | while (waiting.isEmpty() && !isClosed)
             aProbeOfASilentListenerEnds | waits for ever for a silent node | FrameChannel | since != 0 && | false &&
             aProbeOfASilentListenerEnds | is impatient with idle nodes | StreamTransport | SILENCE_MILLIS = 5_000 | SILENCE_MILLIS = 500
@@ -139,10 +139,10 @@ final class TransportMutantsTest {
     static final class Suspect implements Supplier<BiFunction<Path, Duration, Object>> {
         @Override
         public BiFunction<Path, Duration, Object> get() {
-            return (sockets, patience) -> new TransportContract() {
+            return (sockets, timeout) -> new TransportContract() {
                 @Override
                 protected Duration patience() {
-                    return patience;
+                    return timeout;
                 }
 
                 @Override

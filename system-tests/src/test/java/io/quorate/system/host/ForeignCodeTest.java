@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * its futures complete, and the other nodes serve. Code that does not use the state cannot even stop its own replica.
  */
 class ForeignCodeTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final Logger statusLog = (Logger) LoggerFactory.getLogger("io.quorate.internal.health.StatusPublisher");
     private final List<Host> hosts = new ArrayList<>();
@@ -176,9 +176,9 @@ class ForeignCodeTest {
             await("the victim serves", () -> serves(victim));
         } else {
             await("another leader", () -> replica.status().role() != Role.LEADER);
-            assertThat(replica.propose(new Host.Add())).succeedsWithin(PATIENCE).isNotInstanceOf(Outcome.Decided.class);
+            assertThat(replica.propose(new Host.Add())).succeedsWithin(TIMEOUT).isNotInstanceOf(Outcome.Decided.class);
             assertThat(replica.read(state -> state.value, Consistency.LOCAL))
-                    .succeedsWithin(PATIENCE)
+                    .succeedsWithin(TIMEOUT)
                     .isNotInstanceOf(Outcome.Decided.class);
         }
     }
@@ -231,7 +231,7 @@ class ForeignCodeTest {
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(5))
                 .dontCatchUncaughtExceptions()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(condition);
     }
 }

@@ -75,7 +75,7 @@ final class PrivateValuesTest {
     /** The message of the application's exception. Unlike a value, it belongs in the log output, with its stack trace. */
     private static final String MESSAGE = PLANTED + "-message";
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final String address = FreePorts.address();
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.quorate");
@@ -187,11 +187,11 @@ final class PrivateValuesTest {
             quorate("admin", "--connect", address, "backup", directory.resolve("backup"));
 
             assertThat(replica.propose(application.command(Step.THROW)).join()).isInstanceOf(Outcome.Unknown.class);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> logOutput.toString().contains("cannot serve clients: the state machine"));
 
             try (Client<S> other = Clients.to(address).open(application.machine())) {
-                await().atMost(PATIENCE).until(() -> other.health().detail().contains("the state machine failed"));
+                await().atMost(TIMEOUT).until(() -> other.health().detail().contains("the state machine failed"));
                 assertThat(List.of(
                                 other.health().detail(),
                                 replica.propose(application.command(Step.KEEP))
@@ -217,7 +217,7 @@ final class PrivateValuesTest {
             throws IOException {
         StateMachine<S> machine = application.machine().failingAlone();
         try (Replica<S> replica = start(machine, application.hasDatabase());
-                Client<S> sender = Clients.to(address).deadline(PATIENCE).connect(machine)) {
+                Client<S> sender = Clients.to(address).deadline(TIMEOUT).connect(machine)) {
             assertThat(sender.propose(application.command(Step.KEEP)).join().orThrow())
                     .isEqualTo(VALUE);
             assertThatThrownBy(sender.propose(application.command(Step.THROW))::join)
@@ -226,7 +226,7 @@ final class PrivateValuesTest {
                     .containsPattern("THROW.*" + VALUE + ".*failed=.*" + MESSAGE);
 
             sender.propose(application.command(Step.THROW_IN_A_TIMER)).join().orThrow();
-            await().atMost(PATIENCE).until(() -> replica.health().detail().contains("a timer has failed"));
+            await().atMost(TIMEOUT).until(() -> replica.health().detail().contains("a timer has failed"));
 
             assertThat(monitoring(replica)).contains("quorate_timer_failed 1").doesNotContain(PLANTED);
             assertThat(sender.health().detail()).doesNotContain(PLANTED);
@@ -244,7 +244,7 @@ final class PrivateValuesTest {
         try (var replica = start(Coordination.MACHINE, false);
                 Coordination coordination = Coordination.of(replica)) {
             coordination.counter(VALUE).add(1).join().orThrow();
-            try (var lease = coordination.lock(VALUE).acquire(PATIENCE)) {
+            try (var lease = coordination.lock(VALUE).acquire(TIMEOUT)) {
                 assertThat(quorate("locks", "--connect", address)).contains(VALUE);
                 assertThat(monitoring(replica)).doesNotContain(PLANTED);
                 quorate("admin", "--connect", address, "backup", directory.resolve("backup"));
@@ -258,7 +258,7 @@ final class PrivateValuesTest {
 
     private <S> Replica<S> start(StateMachine<S> machine, boolean hasDatabase) throws IOException {
         Replica<S> replica = Quorate.start(configuration("shop", "log", hasDatabase), machine);
-        await().atMost(PATIENCE).until(() -> replica.status().canServe());
+        await().atMost(TIMEOUT).until(() -> replica.status().canServe());
         return replica;
     }
 

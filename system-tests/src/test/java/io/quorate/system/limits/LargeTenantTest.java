@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** One nested collection fills most of a heap of 256 MB, in processes that exit when their heap is full. */
 @Tag("process")
 class LargeTenantTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String[] JVM = {"-Xmx256m", "-Xmn24m", "-XX:+ExitOnOutOfMemoryError", "-Dquorate.log=INFO"};
     private static final int IMPORTS = 50;
 
@@ -57,7 +57,7 @@ class LargeTenantTest {
 
     private final String first = FreePorts.address();
     private final String second = FreePorts.address();
-    private final AdminClient admin = new AdminClient(new TcpDialer(), first, PATIENCE);
+    private final AdminClient admin = new AdminClient(new TcpDialer(), first, TIMEOUT);
 
     @Test
     void documentsAreSavedUndoneSentToANewMemberComparedBackedUpAndRestored() throws Exception {
@@ -93,7 +93,7 @@ class LargeTenantTest {
             useClient(
                     layout,
                     client -> assertThat(client.propose(new Import(1, 1, true)))
-                            .failsWithin(PATIENCE)
+                            .failsWithin(TIMEOUT)
                             .withThrowableThat()
                             .withMessageContaining("the import fails"));
             assertHasAllDocuments(layout);
@@ -143,19 +143,19 @@ class LargeTenantTest {
 
     private void useClient(Layout layout, Consumer<Client<Tenants>> user) {
         awaitServing(first);
-        try (Client<?> client = Clients.to(first).deadline(PATIENCE).connect(layout.machine())) {
+        try (Client<?> client = Clients.to(first).deadline(TIMEOUT).connect(layout.machine())) {
             user.accept(client.part(TenantNode.TENANTS));
         }
     }
 
     private static void awaitServing(String address) {
-        AdminClient node = new AdminClient(new TcpDialer(), address, PATIENCE);
+        AdminClient node = new AdminClient(new TcpDialer(), address, TIMEOUT);
         await(() -> node.status().status().canServe());
     }
 
     private static void await(Callable<Boolean> condition) {
         Awaitility.await()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(condition);
     }

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** An operator moves a serving cluster to three processes whose heap is too small for the state. */
 @Tag("process")
 class MoveToSmallHeapsTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final List<String> NEW = List.of("n4", "n5", "n6");
     private static final String SMALL_HEAP = "-Xmx48m";
     private static final String LARGE_HEAP = "-Xmx256m";
@@ -163,7 +163,7 @@ class MoveToSmallHeapsTest {
                 .add("--add", String.join(",", NEW), "--remove", String.join(",", old))
                 .start(Files.createTempFile(directory, "admin", ".log"))) {
             CompletableFuture<Process> exit = command.process().onExit();
-            Awaitility.await().atMost(PATIENCE).pollInSameThread().until(() -> {
+            Awaitility.await().atMost(TIMEOUT).pollInSameThread().until(() -> {
                 write(1, 1);
                 return exit.isDone();
             });
@@ -193,7 +193,7 @@ class MoveToSmallHeapsTest {
     }
 
     private AdminClient admin(String node) {
-        return new AdminClient(new TcpDialer(), addresses.get(node), PATIENCE);
+        return new AdminClient(new TcpDialer(), addresses.get(node), TIMEOUT);
     }
 
     private ReplicaStatus status(String node) throws IOException {
@@ -202,7 +202,7 @@ class MoveToSmallHeapsTest {
 
     private static void await(Callable<Boolean> condition) {
         Awaitility.await()
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(condition);
     }

@@ -47,15 +47,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Isolated
 class ClientCrowdTest {
     /** The default of {@code quorate.clients.max}. */
-    private static final int MOST = 1_024;
+    private static final int MAX = 1_024;
 
     /** The clients that connect together while the crowd is built up. */
     private static final int GROUP = 32;
 
     /** The default of {@code quorate.transport-tcp.max-handshakes}. With TLS, twice as many clients dial at a time. */
-    private static final int MOST_HANDSHAKES = 64;
+    private static final int MAX_HANDSHAKES = 64;
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final KvCall COUNT = new KvCall(KvCall.Op.INCR, "count", "");
 
     @TempDir
@@ -83,12 +83,12 @@ class ClientCrowdTest {
                         node,
                         hasCertificates ? certificates.issue(Role.NODE, node).toString() : "");
             }
-            cluster.awaitServing(PATIENCE);
-            Optional<String> leader = await().atMost(PATIENCE).until(cluster::leader, Optional::isPresent);
+            cluster.awaitServing(TIMEOUT);
+            Optional<String> leader = await().atMost(TIMEOUT).until(cluster::leader, Optional::isPresent);
             String address = cluster.host(leader.orElseThrow()).address();
             Optional<Path> certificate =
                     hasCertificates ? Optional.of(certificates.issue(Role.CLIENT, "worker")) : Optional.empty();
-            DialGate gate = new DialGate(2 * MOST_HANDSHAKES);
+            DialGate gate = new DialGate(2 * MAX_HANDSHAKES);
             connectAll(address, certificate, gate);
             List<String> leaderChanges = leaderChanges();
 
@@ -97,7 +97,7 @@ class ClientCrowdTest {
             assertThat(leaderChanges()).as(cluster::outputs).isEqualTo(leaderChanges);
             assertThat(cluster.leader()).isEqualTo(leader);
             assertThat(cluster.process(leader.orElseThrow()).output())
-                    .contains("more than " + MOST_HANDSHAKES + " connections have no finished handshake");
+                    .contains("more than " + MAX_HANDSHAKES + " connections have no finished handshake");
             assertOneMoreIsRefused(address, certificate);
         }
     }
@@ -105,9 +105,9 @@ class ClientCrowdTest {
     /** A client that returns to its own address gives up its place for a moment, so a single attempt may be admitted. */
     private static void assertOneMoreIsRefused(String address, Optional<Path> certificate) throws IOException {
         Clients oneMore = Clients.to(address).deadline(Duration.ofSeconds(2)).dialer(dialer(certificate));
-        String refusal = address + " refuses this client: it has " + MOST + " clients already, which is the limit"
+        String refusal = address + " refuses this client: it has " + MAX + " clients already, which is the limit"
                 + " quorate.clients.max: use another node, close clients, or raise the limit (a retry can help)";
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThatThrownBy(
                                 () -> oneMore.connect(KvTransaction.MACHINE).close())
                         .isInstanceOfSatisfying(
@@ -132,8 +132,8 @@ class ClientCrowdTest {
 
     /** Real clients would spread over all members. These come back to the same node, which is the worst case. */
     private void connectAll(String address, Optional<Path> certificate, DialGate gate) throws IOException {
-        Clients settings = Clients.to(address).deadline(PATIENCE);
-        while (clients.size() < MOST) {
+        Clients settings = Clients.to(address).deadline(TIMEOUT);
+        while (clients.size() < MAX) {
             for (int i = 0; i < GROUP; i++) {
                 WatchedDialer dialer = new WatchedDialer(gate.before(dialer(certificate)), chosen -> address);
                 dialers.add(dialer);
@@ -150,12 +150,12 @@ class ClientCrowdTest {
         assertEachIsServedOnce(clients);
         long millis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
         int attempts = attempts() - before;
-        assertThat(attempts).isGreaterThanOrEqualTo(MOST);
+        assertThat(attempts).isGreaterThanOrEqualTo(MAX);
         System.out.printf(
                 Locale.ROOT,
                 "%s: %d clients are served again after %d ms and %d attempts to connect%n",
                 description,
-                MOST,
+                MAX,
                 millis,
                 attempts);
     }
@@ -165,7 +165,7 @@ class ClientCrowdTest {
         dialer.cut();
         await().pollInSameThread()
                 .pollInterval(Duration.ofMillis(1))
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(dialer::isDialling);
     }
 

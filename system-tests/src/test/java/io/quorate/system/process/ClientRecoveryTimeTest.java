@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("process")
 @Tag("search")
 class ClientRecoveryTimeTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String SETTINGS = "quorate.clients.allow.anonymous = [KvCommand]";
     private static final KvCall COUNT = new KvCall(KvCall.Op.INCR, "count", "");
     private static final int AT_ONCE = 100;
@@ -57,8 +57,8 @@ class ClientRecoveryTimeTest {
 
     /** Waits until all nodes serve, and returns the leader or a follower. */
     private static String node(KvCluster cluster, boolean leads) {
-        cluster.awaitServing(PATIENCE);
-        String leader = await().atMost(PATIENCE)
+        cluster.awaitServing(TIMEOUT);
+        String leader = await().atMost(TIMEOUT)
                 .until(cluster::leader, Optional::isPresent)
                 .orElseThrow();
         return cluster.names().stream()
@@ -70,7 +70,7 @@ class ClientRecoveryTimeTest {
     /** Returns the time from just before the fault to the result of a command that was proposed after it. */
     private Duration failOver(KvCluster cluster, ProcessFault fault, String victim) {
         WatchedDialer dialer = new WatchedDialer();
-        Clients settings = Clients.to(cluster.host(victim).address()).deadline(PATIENCE);
+        Clients settings = Clients.to(cluster.host(victim).address()).deadline(TIMEOUT);
         try (Client<KvStore> client = settings.dialer(dialer).connect(KvTransaction.MACHINE)) {
             assertCounted(propose(client, 1));
             assertThat(dialer.node()).isEqualTo(victim);
@@ -94,7 +94,7 @@ class ClientRecoveryTimeTest {
             } else {
                 // The node now reads the old request, which must not count again.
                 cluster.process(victim).signal("CONT");
-                await().atMost(PATIENCE).until(() -> cluster.serves(victim));
+                await().atMost(TIMEOUT).until(() -> cluster.serves(victim));
                 assertCounted(propose(client, 1));
             }
             return gap;

@@ -29,7 +29,7 @@ import redis.clients.jedis.Jedis;
 @Tag("process")
 @Tag("search")
 class ContainerImageTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final JsonObject compose = new Gson()
             .toJsonTree(new Yaml().<Object>load(Repository.read(Containers.FILES.resolve("compose.yaml"))))
@@ -144,7 +144,7 @@ class ContainerImageTest {
 
             containers.get("kv-1").kill();
             await("no quorum")
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> containers.exec("kv-2", healthCheck()).exitCode() == 1);
             assertThat(containers.get("kv-2").isAlive()).isTrue();
         }
@@ -168,7 +168,7 @@ class ContainerImageTest {
             passCredentials(service, containers);
             containers.start(service.get("hostname").getAsString(), ip, words(service, "command"), mount(service));
         }
-        services.keySet().forEach(name -> await().atMost(PATIENCE).until(() -> containers.serves(name)));
+        services.keySet().forEach(name -> await().atMost(TIMEOUT).until(() -> containers.serves(name)));
     }
 
     private void passCredentials(JsonObject service, Containers containers) throws IOException {

@@ -26,7 +26,7 @@ import redis.clients.jedis.Jedis;
 @Timeout(600)
 @Tag("process")
 class CopiedDirectoriesTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final int KEYS = 200;
 
     @TempDir
@@ -34,7 +34,7 @@ class CopiedDirectoriesTest {
 
     private static void startAll(KvCluster cluster) {
         cluster.startAll();
-        cluster.awaitServing(PATIENCE);
+        cluster.awaitServing(TIMEOUT);
     }
 
     /** Checks that the process ends, and that the next start, for instance by a supervisor, ends the same way. */
@@ -51,7 +51,7 @@ class CopiedDirectoriesTest {
 
     private static List<String> write(KvCluster cluster, String node) {
         List<String> keys = new ArrayList<>();
-        await().atMost(PATIENCE).until(() -> cluster.serves(node));
+        await().atMost(TIMEOUT).until(() -> cluster.serves(node));
         try (Jedis client = cluster.client(node)) {
             for (int i = 0; i < KEYS; i++) {
                 assertThat(client.set("k" + i, "v-k" + i)).isEqualTo("OK");
@@ -86,7 +86,7 @@ class CopiedDirectoriesTest {
                         .contains("refuses a copy of the directory of " + node)
                         .containsPattern("n\\d refuses start \\d+ of " + node + " at .*delete the copy");
             }
-            cluster.awaitServing(PATIENCE);
+            cluster.awaitServing(TIMEOUT);
             cluster.kill("n1");
             startAll(cluster);
         }
@@ -108,7 +108,7 @@ class CopiedDirectoriesTest {
             cluster.start("n1");
             cluster.start("n3");
             isRefused(cluster, "n1", "this directory of n1 is outdated");
-            await().atMost(PATIENCE).until(() -> cluster.serves("n3"));
+            await().atMost(TIMEOUT).until(() -> cluster.serves("n3"));
             assertThat(cluster.missing("n3", keys)).isEmpty();
             cluster.restore("n1", root.resolve("n1-before-image"));
             startAll(cluster);

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs nodes and commands without the tests' own secret. Each user is played by a home directory. */
 @Tag("process")
 final class DefaultSecurityTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String NO_HOME = "?";
 
     @TempDir
@@ -48,7 +48,7 @@ final class DefaultSecurityTest {
     private Child.Command as(String user, Class<?> program) {
         String home = user.equals(NO_HOME) ? NO_HOME : directory.resolve(user).toString();
         Child.Command command =
-                Child.java(program, "-Duser.home=" + home).in(directory).within(PATIENCE);
+                Child.java(program, "-Duser.home=" + home).in(directory).within(TIMEOUT);
         command.builder().environment().keySet().removeAll(List.of("QUORATE_SECRET", "QUORATE_TLS"));
         return command;
     }
@@ -62,7 +62,7 @@ final class DefaultSecurityTest {
 
     private Child serve(Child.Command command) throws IOException {
         Child node = command.add("serve", "n1.conf").start(directory.resolve("n1.log"));
-        await().atMost(PATIENCE).until(() -> !node.isAlive() || node.output().contains("has started"));
+        await().atMost(TIMEOUT).until(() -> !node.isAlive() || node.output().contains("has started"));
         assertThat(node.isAlive()).as(node.output()).isTrue();
         return node;
     }

@@ -15,10 +15,10 @@ final class DialGate {
 
     /** Returns a dialer that passes this gate. */
     Dialer before(Dialer dialer) {
-        return (address, patience) -> {
+        return (address, timeout) -> {
             places.acquireUninterruptibly();
             try {
-                return dialer.dial(address, patience);
+                return dialer.dial(address, timeout);
             } finally {
                 places.release();
             }

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("process")
 @Tag("search")
 class DiskFaultsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     static Path root;
@@ -45,7 +45,7 @@ class DiskFaultsTest {
         Path directory = Files.createDirectory(root.resolve(protocol));
         try (KvCluster cluster = new KvCluster(directory, protocol, node -> environment(directory, node))) {
             cluster.startAll();
-            cluster.awaitServing(PATIENCE);
+            cluster.awaitServing(TIMEOUT);
             Writers writers = new Writers(cluster, "w");
             writers.start();
             Path shortWrites = fault(directory, "n1", "short");
@@ -56,7 +56,7 @@ class DiskFaultsTest {
             endsAndComesBack(cluster, writers, directory, "space", "No space left on device");
             Set<String> acknowledged = writers.stop();
             for (String node : KvCluster.NODES) {
-                await().atMost(PATIENCE).until(() -> cluster.serves(node));
+                await().atMost(TIMEOUT).until(() -> cluster.serves(node));
                 assertThat(cluster.missing(node, acknowledged)).as(node).isEmpty();
             }
             System.out.println(protocol + ": fsync EIO, ENOSPC and short writes; " + acknowledged.size()
@@ -67,7 +67,7 @@ class DiskFaultsTest {
     /** Makes the leader's disk fail, checks that the process ends, and restarts it. */
     private static void endsAndComesBack(
             KvCluster cluster, Writers writers, Path directory, String fault, String reason) throws Exception {
-        await().atMost(PATIENCE).until(() -> cluster.leader().isPresent());
+        await().atMost(TIMEOUT).until(() -> cluster.leader().isPresent());
         String leader = cluster.leader().orElseThrow();
         Path trigger = fault(directory, leader, fault);
         assertThat(cluster.process(leader).exitCode())
@@ -79,12 +79,12 @@ class DiskFaultsTest {
         goOn(writers);
         Files.delete(trigger);
         cluster.start(leader);
-        await().atMost(PATIENCE).until(() -> cluster.serves(leader));
+        await().atMost(TIMEOUT).until(() -> cluster.serves(leader));
     }
 
     private static void goOn(Writers writers) {
         int before = writers.count();
-        await().atMost(PATIENCE).until(() -> writers.count() > before + 200);
+        await().atMost(TIMEOUT).until(() -> writers.count() > before + 200);
     }
 
     private static Path fault(Path directory, String node, String word) throws IOException {

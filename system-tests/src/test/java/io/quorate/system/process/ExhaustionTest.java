@@ -31,7 +31,7 @@ import redis.clients.jedis.exceptions.JedisException;
 @Tag("process")
 @Tag("search")
 class ExhaustionTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     /** An idle node uses a descriptor for each jar, and about 30 others. */
     private static final int DESCRIPTORS =
             70 + Pattern.compile(File.pathSeparator).split(System.getProperty("java.class.path")).length;
@@ -56,7 +56,7 @@ class ExhaustionTest {
     }
 
     private static void servesEverywhere(KvCluster cluster) {
-        cluster.awaitServing(PATIENCE);
+        cluster.awaitServing(TIMEOUT);
     }
 
     /**
@@ -130,11 +130,11 @@ class ExhaustionTest {
             cluster.startAll();
             servesEverywhere(cluster);
             List<Socket> sockets = connections(cluster.host("n1"));
-            await().atMost(PATIENCE).until(() -> cluster.serves("n2") && cluster.serves("n3"));
+            await().atMost(TIMEOUT).until(() -> cluster.serves("n2") && cluster.serves("n3"));
             for (Socket socket : sockets) {
                 socket.close();
             }
-            await().atMost(PATIENCE).until(() -> servesOrHasEnded(cluster, "n1"));
+            await().atMost(TIMEOUT).until(() -> servesOrHasEnded(cluster, "n1"));
             cluster.startAll();
             servesEverywhere(cluster);
         }

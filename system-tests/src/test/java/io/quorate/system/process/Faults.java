@@ -25,7 +25,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Carries out a schedule of faults on a cluster under load, and prints each action. */
 final class Faults {
     /** Enough for an overloaded machine. It does not limit how long a fault may last. */
-    static final Duration PATIENCE = Duration.ofMinutes(5);
+    static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private static final int LOST_PERCENT = 15;
     private static final long HALF_ELECTION_MILLIS = 400;
@@ -90,7 +90,7 @@ final class Faults {
 
     /** Waits until all nodes are voters again and serve clients. */
     void awaitService() {
-        await("all nodes").pollInterval(Duration.ofSeconds(1)).atMost(PATIENCE).until(() -> {
+        await("all nodes").pollInterval(Duration.ofSeconds(1)).atMost(TIMEOUT).until(() -> {
             startEnded();
             return members.restore() && cluster.names().stream().allMatch(clients::serves);
         });
@@ -99,7 +99,7 @@ final class Faults {
     /** Waits until all workers get answers. */
     void awaitWorkers() {
         for (WorkerProcess worker : clients.workers()) {
-            await("service for " + worker.name()).atMost(PATIENCE).until(() -> clients.isServed(worker));
+            await("service for " + worker.name()).atMost(TIMEOUT).until(() -> clients.isServed(worker));
         }
     }
 
@@ -281,6 +281,6 @@ final class Faults {
     }
 
     void awaitService(String node) {
-        await("service of " + node).atMost(PATIENCE).until(() -> clients.serves(node));
+        await("service of " + node).atMost(TIMEOUT).until(() -> clients.serves(node));
     }
 }

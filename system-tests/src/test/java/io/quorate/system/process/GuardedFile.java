@@ -53,7 +53,7 @@ record GuardedFile(Path path) {
     void awaitWriters(List<String> nodes) {
         int before = lines().size();
         await("writers " + nodes)
-                .atMost(Faults.PATIENCE)
+                .atMost(Faults.TIMEOUT)
                 .until(() -> lines().stream()
                         .skip(before)
                         .filter(Line::isWritten)

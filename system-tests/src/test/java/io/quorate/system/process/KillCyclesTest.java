@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class KillCyclesTest {
     private static final int CYCLES = Integer.getInteger("kill.cycles", 1);
     private static final long SEED = Long.getLong("quorate.seed", 1);
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /** All processes are killed together in every cycle that is a multiple of this number. */
     private static final int ALL = 5;
@@ -49,7 +49,7 @@ class KillCyclesTest {
             for (int cycle = 1; cycle <= CYCLES; cycle++) {
                 int before = writers.count();
                 int more = 1 + random.nextInt(200);
-                await().atMost(PATIENCE).until(() -> writers.count() >= before + more);
+                await().atMost(TIMEOUT).until(() -> writers.count() >= before + more);
                 String one = KvCluster.NODES.get(random.nextInt(KvCluster.NODES.size()));
                 List<String> victims = cycle % ALL == 0 ? KvCluster.NODES : List.of(one);
                 victims.forEach(cluster::kill);
@@ -77,9 +77,9 @@ class KillCyclesTest {
     private static void startAll(KvCluster cluster) {
         cluster.startAll();
         try {
-            cluster.awaitServing(PATIENCE);
+            cluster.awaitServing(TIMEOUT);
         } catch (ConditionTimeoutException e) {
-            throw new AssertionError("not all serve after " + PATIENCE + ":\n" + cluster.outputs(), e);
+            throw new AssertionError("not all serve after " + TIMEOUT + ":\n" + cluster.outputs(), e);
         }
     }
 }

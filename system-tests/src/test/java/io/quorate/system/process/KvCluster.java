@@ -172,12 +172,12 @@ final class KvCluster implements AutoCloseable {
     }
 
     /** Waits until all nodes serve. */
-    void awaitServing(Duration patience) {
+    void awaitServing(Duration timeout) {
         try {
             Awaitility.await("all nodes serve")
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(50))
-                    .atMost(patience)
+                    .atMost(timeout)
                     .until(() -> names().stream().allMatch(this::serves));
         } catch (ConditionTimeoutException e) {
             throw new ConditionTimeoutException("a node does not serve:\n" + outputs(), e);

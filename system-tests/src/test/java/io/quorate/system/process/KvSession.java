@@ -41,7 +41,7 @@ abstract class KvSession {
     /** The longest time without service after the leader was killed, with default settings. */
     private static final Duration BACK = Duration.ofSeconds(3);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration TIMEOUT = Duration.ofSeconds(40);
 
     private final String protocol;
     private final String other;
@@ -71,7 +71,7 @@ abstract class KvSession {
     @BeforeEach
     void allAreUp() {
         cluster.startAll();
-        cluster.awaitServing(PATIENCE);
+        cluster.awaitServing(TIMEOUT);
     }
 
     @Test
@@ -92,7 +92,7 @@ abstract class KvSession {
     @Test
     @Order(2)
     void everyNodeSaysWhatItIs() {
-        await().atMost(PATIENCE).until(() -> cluster.leader().isPresent());
+        await().atMost(TIMEOUT).until(() -> cluster.leader().isPresent());
         String leader = cluster.leader().orElseThrow();
         for (String node : KvCluster.NODES) {
             Map<String, String> info = cluster.info(node);
@@ -173,18 +173,18 @@ abstract class KvSession {
     @Test
     @Order(7)
     void serviceIsBackSoonAfterTheLeaderIsKilledAndNothingIsMissing() throws InterruptedException {
-        await().atMost(PATIENCE).until(() -> cluster.leader().isPresent());
+        await().atMost(TIMEOUT).until(() -> cluster.leader().isPresent());
         String leader = cluster.leader().orElseThrow();
         Writers writers = new Writers(cluster, "a");
         writers.start();
-        await().atMost(PATIENCE).until(() -> writers.count() > 500);
+        await().atMost(TIMEOUT).until(() -> writers.count() > 500);
         long killed = System.nanoTime();
         cluster.kill(leader);
         await().pollInterval(Duration.ofMillis(20)).atMost(BACK).until(() -> writers.acknowledgedAfter(killed));
         int before = writers.count();
-        await().atMost(PATIENCE).until(() -> writers.count() > before + 500);
+        await().atMost(TIMEOUT).until(() -> writers.count() > before + 500);
         allAreUp();
-        await().atMost(PATIENCE).until(() -> writers.count() > before + 1_000);
+        await().atMost(TIMEOUT).until(() -> writers.count() > before + 1_000);
         acknowledged.addAll(writers.stop());
         assertNothingIsMissing();
     }
@@ -194,7 +194,7 @@ abstract class KvSession {
     void nothingIsMissingAfterAllAreKilled() throws InterruptedException {
         Writers writers = new Writers(cluster, "b");
         writers.start();
-        await().atMost(PATIENCE).until(() -> writers.count() > 500);
+        await().atMost(TIMEOUT).until(() -> writers.count() > 500);
         KvCluster.NODES.forEach(cluster::kill);
         acknowledged.addAll(writers.stop());
         allAreUp();
@@ -228,7 +228,7 @@ abstract class KvSession {
                 .replace("cluster = kv", "cluster = elsewhere")
                 .replace(directory.resolve("n3") + "\"", directory.resolve("stranger") + "\"");
         Child stranger = cluster.startWith("stranger", config);
-        await().atMost(PATIENCE).until(() -> stranger.output().contains("elsewhere"));
+        await().atMost(TIMEOUT).until(() -> stranger.output().contains("elsewhere"));
         try (Jedis client = cluster.client("n1")) {
             assertThat(client.set("k", "still here")).isEqualTo("OK");
         }
@@ -238,7 +238,7 @@ abstract class KvSession {
     @Test
     @Order(11)
     void aLeaderEndsCleanlyWhenToldAndAsksAnotherNodeToLead() throws InterruptedException {
-        await().atMost(PATIENCE).until(() -> cluster.leader().isPresent());
+        await().atMost(TIMEOUT).until(() -> cluster.leader().isPresent());
         Child leader = cluster.process(cluster.leader().orElseThrow());
         leader.terminate();
         assertThat(leader.exitCode()).isEqualTo(128 + 15);
@@ -252,7 +252,7 @@ abstract class KvSession {
     void withoutAQuorumACommandEndsWithAnError() {
         cluster.kill("n2");
         cluster.kill("n3");
-        try (Jedis client = cluster.client("n1", (int) PATIENCE.toMillis())) {
+        try (Jedis client = cluster.client("n1", (int) TIMEOUT.toMillis())) {
             String error = "none";
             try {
                 client.set("k", "v");

@@ -20,7 +20,7 @@ import redis.clients.jedis.Transaction;
 @Tag(Baseline.TAG)
 @Timeout(600)
 class KvUpgradeTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @Test
     void theDataStaysAndTransactionsWorkThroughout(@TempDir Path directory) throws IOException {
@@ -30,7 +30,7 @@ class KvUpgradeTest {
                 cluster.start(node, release.classPathWithExamples());
             }
             awaitAll(cluster);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() -> cluster.process("n1").output().contains("version 2 of the application is in force"));
             long count = 10;
             try (Jedis old = cluster.client("n3")) {
@@ -55,7 +55,7 @@ class KvUpgradeTest {
     }
 
     private static void awaitAll(KvCluster cluster) {
-        cluster.awaitServing(PATIENCE);
+        cluster.awaitServing(TIMEOUT);
     }
 
     private static List<Object> transaction(KvCluster cluster) {

@@ -48,7 +48,7 @@ class LongDownloadsTest {
     private static final int MIB_PER_DONOR = 9;
 
     private static final Duration LONG_DOWNLOAD = Duration.ofSeconds(30);
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -112,7 +112,7 @@ class LongDownloadsTest {
         start(successor);
         await(successor + " votes; the logs are in " + directory)
                 .pollInterval(Duration.ofSeconds(1))
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> hasDownloaded(successor) && voters().contains(successor) && isSettled());
         assertThat(cluster.outputs().lines().filter(line -> line.contains("the autopilot")))
                 .isNotEmpty()
@@ -128,7 +128,7 @@ class LongDownloadsTest {
         for (String node : KvCluster.NODES) {
             start(node);
         }
-        cluster.awaitServing(PATIENCE);
+        cluster.awaitServing(TIMEOUT);
         try (Jedis client = cluster.client("n1")) {
             Random random = new Random(1);
             byte[] value = new byte[64 << 10];
@@ -139,7 +139,7 @@ class LongDownloadsTest {
         }
         for (String node : KvCluster.NODES) {
             if (olderNodes.containsKey(node)) {
-                new AdminClient(new TcpDialer(CredentialSource.none()), address(node), PATIENCE).snapshot();
+                new AdminClient(new TcpDialer(CredentialSource.none()), address(node), TIMEOUT).snapshot();
             } else {
                 admin(node, Stream.of("snapshot"));
             }
@@ -169,7 +169,7 @@ class LongDownloadsTest {
     private void reconfigure(String newNode, String... options) throws IOException {
         await(newNode + " waits to join; the logs are in " + directory)
                 .failFast(() -> !cluster.isUp(newNode))
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> status().waiting().stream()
                         .anyMatch(node -> node.id().text().equals(newNode)));
         int writes = writers.count();
@@ -222,7 +222,7 @@ class LongDownloadsTest {
 
     private void assertThatNoWriteIsLost() throws IOException, InterruptedException {
         long now = System.nanoTime();
-        await("a write after the last change").atMost(PATIENCE).until(() -> writers.acknowledgedAfter(now));
+        await("a write after the last change").atMost(TIMEOUT).until(() -> writers.acknowledgedAfter(now));
         Set<String> acknowledged = writers.stop();
         assertThat(voters())
                 .containsExactlyInAnyOrder("n1", "n4", "n5")
@@ -252,7 +252,7 @@ class LongDownloadsTest {
 
     private NodeView view(String node) throws IOException {
         Dialer dialer = ServiceLoader.load(Dialer.class).findFirst().orElseThrow();
-        return new AdminClient(dialer, address(node), PATIENCE).status();
+        return new AdminClient(dialer, address(node), TIMEOUT).status();
     }
 
     private String address(String node) {

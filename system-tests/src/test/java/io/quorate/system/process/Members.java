@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /** Changes the members and the protocol of a cluster of real processes, as an operator does. */
 final class Members {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final KvCluster cluster;
     /** The last protocol that was requested. */
@@ -28,17 +28,17 @@ final class Members {
     }
 
     /** Requests that the other voters become learners. */
-    void keepVoters(List<String> voters, Duration patience) {
+    void keepVoters(List<String> voters, Duration timeout) {
         change(
                 voters.get(0),
-                patience,
+                timeout,
                 now -> configuration(now)
                         .withVoters(voters.toArray(String[]::new))
                         .retaining(true));
     }
 
-    void changeProtocol(String node, Duration patience) {
-        change(node, patience, now -> {
+    void changeProtocol(String node, Duration timeout) {
+        change(node, timeout, now -> {
             protocol = configuration(now).protocol().equals("raft") ? "omnipaxos" : "raft";
             return configuration(now).withProtocol(protocol);
         });
@@ -46,7 +46,7 @@ final class Members {
 
     /** Makes all nodes voters, also those with a new directory. Returns false if no node could do it. */
     boolean restore() {
-        return cluster.names().stream().anyMatch(node -> change(node, PATIENCE, this::restored));
+        return cluster.names().stream().anyMatch(node -> change(node, TIMEOUT, this::restored));
     }
 
     private Configuration restored(ReplicaStatus now) {
@@ -65,9 +65,9 @@ final class Members {
     }
 
     /** Requests a change through any node. During other faults, any result is right. */
-    private boolean change(String node, Duration patience, Function<ReplicaStatus, Configuration> change) {
+    private boolean change(String node, Duration timeout, Function<ReplicaStatus, Configuration> change) {
         try {
-            AdminClient admin = admin(node, patience);
+            AdminClient admin = admin(node, timeout);
             ReplicaStatus now = admin.status().status();
             Configuration wanted = change.apply(now);
             Result result = admin.change(new ChangeRequest.Reconfigure(wanted), progress -> {});
@@ -84,11 +84,11 @@ final class Members {
     }
 
     StateCheck compareStates() throws IOException {
-        return admin(cluster.names().get(0), PATIENCE).check();
+        return admin(cluster.names().get(0), TIMEOUT).check();
     }
 
-    private AdminClient admin(String node, Duration patience) {
+    private AdminClient admin(String node, Duration timeout) {
         Dialer dialer = ServiceLoader.load(Dialer.class).findFirst().orElseThrow();
-        return new AdminClient(dialer, cluster.host(node).address(), patience);
+        return new AdminClient(dialer, cluster.host(node).address(), timeout);
     }
 }

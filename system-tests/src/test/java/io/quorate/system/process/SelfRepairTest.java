@@ -44,7 +44,7 @@ class SelfRepairTest {
     /** A standby must be steady for 10 s before it takes the vote of a dead voter. */
     private static final Duration CALM = Duration.ofSeconds(11);
 
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Pattern TOLERANCE = Pattern.compile("(?m)^quorate_failure_tolerance\\S* (\\d+)");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -133,7 +133,7 @@ class SelfRepairTest {
 
     /** The killed node returns with its directory, and becomes a standby. */
     private void killTheLeader() throws IOException {
-        await().during(CALM).atMost(PATIENCE).until(this::isComplete);
+        await().during(CALM).atMost(TIMEOUT).until(this::isComplete);
         String leader = status().leader().orElseThrow().text();
         machines.kill(leader);
         waitUntil(
@@ -207,14 +207,14 @@ class SelfRepairTest {
 
     private AdminClient admin() {
         Dialer dialer = ServiceLoader.load(Dialer.class).findFirst().orElseThrow();
-        return new AdminClient(dialer, machines.address(machines.names().get(0)), PATIENCE);
+        return new AdminClient(dialer, machines.address(machines.names().get(0)), TIMEOUT);
     }
 
     private void waitUntil(String event, Callable<Boolean> condition) {
         long begin = System.nanoTime();
         await(event + "; the logs are in " + root)
                 .pollInterval(Duration.ofMillis(100))
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(condition);
         Duration time = Duration.ofNanos(System.nanoTime() - begin);
         System.out.println(time.toMillis() + " ms until " + event);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("search")
 class StatefulSetTest {
     private static final Path FILES = Repository.ROOT.resolve("examples/kubernetes");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     private Path root;
@@ -92,7 +92,7 @@ class StatefulSetTest {
         start("kv-0", "127.74.0.10");
         start("kv-1", "127.74.0.11");
         start("kv-2", "127.74.0.12");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() ->
                         names.stream().allMatch(pod -> pods.get(pod).output().contains("serves Redis clients")));
         // A pod that waits for the others gets no clients, and is not restarted.
@@ -104,31 +104,31 @@ class StatefulSetTest {
         resolve("kv-1", "127.74.0.11");
         resolve("kv-2", "127.74.0.12");
         for (String pod : names) {
-            await().atMost(PATIENCE).until(() -> pods.serves(pod));
+            await().atMost(TIMEOUT).until(() -> pods.serves(pod));
         }
-        await().atMost(PATIENCE).until(() -> probe("readiness", "127.74.0.10") == 200);
+        await().atMost(TIMEOUT).until(() -> probe("readiness", "127.74.0.10") == 200);
         pods.assertProtected("kv-0");
         pods.get("kv-1").terminate();
         pods.get("kv-1").exitCode();
         start("kv-1", "127.74.0.21");
         resolve("kv-1", "127.74.0.21");
         long begin = System.nanoTime();
-        await().atMost(PATIENCE).until(() -> pods.serves("kv-1"));
+        await().atMost(TIMEOUT).until(() -> pods.serves("kv-1"));
         System.out.println("a moved pod serves after "
                 + Duration.ofNanos(System.nanoTime() - begin).toMillis() + " ms");
         // The other two pods now need the moved one for a quorum.
         pods.get("kv-0").kill();
-        await().atMost(PATIENCE).until(() -> pods.serves("kv-2"));
+        await().atMost(TIMEOUT).until(() -> pods.serves("kv-2"));
         aPodWithANewVolumeVotesWhenItIsReady();
     }
 
     private void aPodWithANewVolumeVotesWhenItIsReady() throws IOException {
         FaultsTest.delete(root.resolve("kv-0"));
         start("kv-0", "127.74.0.10");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> probe("readiness", "127.74.0.10") == 200);
         pods.get("kv-1").kill();
-        await().atMost(PATIENCE).until(() -> pods.serves("kv-2"));
+        await().atMost(TIMEOUT).until(() -> pods.serves("kv-2"));
     }
 }

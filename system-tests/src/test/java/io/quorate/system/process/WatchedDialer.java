@@ -27,10 +27,10 @@ final class WatchedDialer implements Dialer {
     }
 
     @Override
-    public Conversation dial(String address, Duration patience) throws IOException {
+    public Conversation dial(String address, Duration timeout) throws IOException {
         isDialling = true;
         try {
-            newest = dialer.dial(route.apply(address), patience);
+            newest = dialer.dial(route.apply(address), timeout);
             return newest;
         } finally {
             attempts.incrementAndGet();

@@ -76,7 +76,7 @@ final class WorkerProcess {
             open.put(number, answer);
             calls.println(String.join("\t", number, call.op().name(), call.key(), call.value()));
         }
-        return answer.orTimeout(Faults.PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+        return answer.orTimeout(Faults.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
     /** Kills the process, as {@code kill -9} does, and starts another one. The open calls end as unknown. */

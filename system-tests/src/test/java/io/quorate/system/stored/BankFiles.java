@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /** The configuration files and directories of one cluster. Its logs keep only a few hundred deposits. */
 final class BankFiles {
-    static final Duration PATIENCE = Duration.ofSeconds(90);
+    static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private static final String LIMITS = """
             clients.allow.anonymous = [Open, Deposit, Balances, coordination]
@@ -89,7 +89,7 @@ final class BankFiles {
     }
 
     AdminClient admin(String node) {
-        return new AdminClient(new TcpDialer(), address(node), PATIENCE);
+        return new AdminClient(new TcpDialer(), address(node), TIMEOUT);
     }
 
     Path directory() {

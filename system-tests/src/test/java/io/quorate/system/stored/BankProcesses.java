@@ -1,6 +1,6 @@
 package io.quorate.system.stored;
 
-import static io.quorate.system.stored.BankFiles.PATIENCE;
+import static io.quorate.system.stored.BankFiles.TIMEOUT;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -95,7 +95,7 @@ final class BankProcesses implements AutoCloseable {
     }
 
     Client<Table> connect() {
-        return Clients.to(files.addresses()).deadline(PATIENCE).connect(Bank.machine(database));
+        return Clients.to(files.addresses()).deadline(TIMEOUT).connect(Bank.machine(database));
     }
 
     ReplicaStatus status(String node) throws IOException {
@@ -117,7 +117,7 @@ final class BankProcesses implements AutoCloseable {
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(50))
                     .ignoreExceptionsInstanceOf(IOException.class)
-                    .atMost(PATIENCE)
+                    .atMost(TIMEOUT)
                     .until(() -> !allRun() || condition.call());
         } catch (ConditionTimeoutException e) {
             throw new AssertionError("not in time: " + what + outputs(), e);

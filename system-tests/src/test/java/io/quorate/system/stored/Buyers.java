@@ -1,6 +1,6 @@
 package io.quorate.system.stored;
 
-import static io.quorate.system.stored.BankFiles.PATIENCE;
+import static io.quorate.system.stored.BankFiles.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Client;
@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Sends up to 1,000 {@link Order}s a second through several remote clients, and remembers the answers. */
 final class Buyers implements AutoCloseable {
     /** The orders pause while this many have no answer, so that a slow machine gets less load. */
-    private static final int MOST_OPEN = 32;
+    private static final int MAX_OPEN = 32;
 
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final List<Client<Sql>> clients = new ArrayList<>();
@@ -42,13 +42,13 @@ final class Buyers implements AutoCloseable {
     /** Connects one client to each node. */
     Buyers(BankFiles files) {
         for (String node : files.nodes()) {
-            clients.add(Clients.to(files.address(node)).deadline(PATIENCE).connect(OrdersNode.MACHINE));
+            clients.add(Clients.to(files.address(node)).deadline(TIMEOUT).connect(OrdersNode.MACHINE));
         }
         work = thread.scheduleWithFixedDelay(this::send, 0, 1, TimeUnit.MILLISECONDS);
     }
 
     private void send() {
-        if (open.get() < MOST_OPEN) {
+        if (open.get() < MAX_OPEN) {
             open.incrementAndGet();
             Order order = new Order(sent.incrementAndGet());
             var unused = clients.get((int) (order.id() % clients.size()))
@@ -87,7 +87,7 @@ final class Buyers implements AutoCloseable {
     /** Sends no further order. */
     void stop() throws Exception {
         // The last order is sent on the same thread, and so before this task.
-        thread.submit(() -> work.cancel(false)).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        thread.submit(() -> work.cancel(false)).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     boolean hasAllAnswers() {

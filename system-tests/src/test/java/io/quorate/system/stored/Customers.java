@@ -1,6 +1,6 @@
 package io.quorate.system.stored;
 
-import static io.quorate.system.stored.BankFiles.PATIENCE;
+import static io.quorate.system.stored.BankFiles.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Client;
@@ -53,7 +53,7 @@ final class Customers implements AutoCloseable {
     /** Ends the load, and checks that the cluster has applied all of it once. */
     Tellers finish() throws Exception {
         // The last visit runs on the same thread, and so it ends before this task.
-        thread.submit(() -> work.cancel(false)).get(2 * PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        thread.submit(() -> work.cancel(false)).get(2 * TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         deposits();
         tellers.awaitBalances(client);
         assertThat(Tellers.get(coordination.counter("visits").get()).orThrow())

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class EventsSimulationTest {
     private static final SnapshotPolicy SHORT_LOGS = new SnapshotPolicy(10, 1 << 20, 10, 0, 1 << 30, 15, 1 << 30);
-    private static final long PATIENCE_MILLIS = 60_000;
+    private static final long TIMEOUT_MILLIS = 60_000;
     private static final int BATCH = 15;
 
     @TempDir
@@ -265,6 +265,6 @@ class EventsSimulationTest {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        cluster.await(() -> what, condition, PATIENCE_MILLIS);
+        cluster.await(() -> what, condition, TIMEOUT_MILLIS);
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.system.stored;
 
-import static io.quorate.system.stored.BankFiles.PATIENCE;
+import static io.quorate.system.stored.BankFiles.TIMEOUT;
 import static io.quorate.system.stored.Operator.quorate;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -113,7 +113,7 @@ class ExchangeKillsTest {
 
     private Client<?> connect() throws IOException {
         cluster.awaitServing();
-        return Clients.to(files.addresses()).deadline(PATIENCE).connect(exchange.machine);
+        return Clients.to(files.addresses()).deadline(TIMEOUT).connect(exchange.machine);
     }
 
     private void startTheLoad() throws Exception {

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("slow")
 class ExchangeSimulationTest {
     private static final SnapshotPolicy SHORT_LOGS = new SnapshotPolicy(30, 1 << 20, 30, 0, 1 << 30, 40, 1 << 30);
-    private static final long PATIENCE_MILLIS = 60_000;
+    private static final long TIMEOUT_MILLIS = 60_000;
     private static final int BATCH = 25;
 
     private Exchange exchange;
@@ -150,6 +150,6 @@ class ExchangeSimulationTest {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        cluster.await(() -> what, condition, PATIENCE_MILLIS);
+        cluster.await(() -> what, condition, TIMEOUT_MILLIS);
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.system.stored;
 
-import static io.quorate.system.stored.BankFiles.PATIENCE;
+import static io.quorate.system.stored.BankFiles.TIMEOUT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -210,7 +210,7 @@ class RandomRestorePointsTest {
     }
 
     private static void until(Callable<Boolean> done) {
-        Awaitility.await().pollInterval(Duration.ofMillis(10)).atMost(PATIENCE).until(done);
+        Awaitility.await().pollInterval(Duration.ofMillis(10)).atMost(TIMEOUT).until(done);
     }
 
     private static String quorate(Object... words) {

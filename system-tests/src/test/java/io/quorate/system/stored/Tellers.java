@@ -1,6 +1,6 @@
 package io.quorate.system.stored;
 
-import static io.quorate.system.stored.BankFiles.PATIENCE;
+import static io.quorate.system.stored.BankFiles.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -89,7 +89,7 @@ final class Tellers {
     /** Waits until all timers have fired, and fails unless each deposit and each bonus was paid once. */
     void awaitBalances(Client<Table> client) {
         await().pollDelay(Duration.ZERO)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(get(client.query(new Bank.Balances())))
                         .isInstanceOfSatisfying(
                                 Outcome.Decided.class,
@@ -97,6 +97,6 @@ final class Tellers {
     }
 
     static <T> T get(CompletableFuture<T> future) {
-        return future.copy().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+        return future.copy().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 }

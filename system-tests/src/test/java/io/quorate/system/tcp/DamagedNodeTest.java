@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 class DamagedNodeTest {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int DAMAGED = 3;
     private static final List<Integer> OTHERS = List.of(1, 2);
     private static final byte UNKNOWN = -1;
@@ -131,7 +131,7 @@ class DamagedNodeTest {
     /** Repeats each command until it is decided. On a busy machine, a command may exceed its deadline. */
     private void write(int... nodes) {
         for (int node : nodes) {
-            await("n" + node + " serves").atMost(PATIENCE).until(() -> propose(node, 1) instanceof Outcome.Decided);
+            await("n" + node + " serves").atMost(TIMEOUT).until(() -> propose(node, 1) instanceof Outcome.Decided);
         }
     }
 
@@ -151,7 +151,7 @@ class DamagedNodeTest {
         proposesWhatNoReplicaCanRead();
         startAll(protocol, specs, true);
         await("equal states")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> states.values().stream()
                                 .map(HashMachine::state)
                                 .distinct()
@@ -162,7 +162,7 @@ class DamagedNodeTest {
     /** Afterwards, another node leads, because all replicas ignore these messages. */
     private void sendsTheHighestRounds() {
         damaged.raiseRounds(true);
-        await("damaged messages").atMost(PATIENCE).until(() -> damaged.raised() > 10);
+        await("damaged messages").atMost(TIMEOUT).until(() -> damaged.raised() > 10);
         write(1, 2);
         damaged.raiseRounds(false);
         write(1, 2, 3);
@@ -175,14 +175,14 @@ class DamagedNodeTest {
         for (Member voter : next.voters()) {
             next = next.withMember(new Member(voter.id(), new UUID(1, 1), "127.0.0.1:1"));
         }
-        RuntimeMessage wish = new RuntimeMessage.ConfigurationRequest(1, next.nextEpoch());
-        OTHERS.forEach(node -> damaged.say(NodeId.of("n" + node), wish));
+        RuntimeMessage request = new RuntimeMessage.ConfigurationRequest(1, next.nextEpoch());
+        OTHERS.forEach(node -> damaged.say(NodeId.of("n" + node), request));
         write(3, 2, 1);
     }
 
     private void hasNoFileDescriptors() {
         noDescriptors = true;
-        await("n3 halts").atMost(PATIENCE).until(() -> {
+        await("n3 halts").atMost(TIMEOUT).until(() -> {
             write(1, 2);
             return health(DAMAGED) == State.HALTED;
         });
@@ -195,7 +195,7 @@ class DamagedNodeTest {
     private void proposesWhatNoReplicaCanRead() {
         assertThat(propose(DAMAGED, UNKNOWN)).isNotInstanceOf(Outcome.Dropped.class);
         await("all replicas are degraded")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> replicas.keySet().stream().allMatch(node -> health(node) == State.DEGRADED));
     }
 }

@@ -123,9 +123,9 @@ public abstract class ChangeScenarios extends ClusterScenarios {
     public void aNodeWithABusyDiskIsMadeAVoter(long seed) {
         form(seed);
         join("n4");
-        cluster.begin(new Fault(0, Fault.Kind.SLOW_DISK, PATIENCE, List.of("n4"), 100));
+        cluster.begin(new Fault(0, Fault.Kind.SLOW_DISK, TIMEOUT, List.of("n4"), 100));
         long begin = cluster.nowMillis();
-        for (int i = 0; i < PATIENCE; i++) {
+        for (int i = 0; i < TIMEOUT; i++) {
             cluster.at(begin + i, () -> cluster.leader().ifPresent(leader -> cluster.propose(leader, command())));
         }
         Configuration votes = done(reconfigure(leader(), now -> now.withVoters("n1", "n2", "n3", "n4")));
@@ -231,7 +231,7 @@ public abstract class ChangeScenarios extends ClusterScenarios {
         join("n4");
         String asked = follower();
         Change change = reconfigure(asked, now -> now.withVoters("n1", "n2", "n3", "n4"));
-        cluster.runUntil(() -> change.progress().step() == Step.JOINT, PATIENCE);
+        cluster.runUntil(() -> change.progress().step() == Step.JOINT, TIMEOUT);
         cluster.crash(asked);
         write(10);
         until("no joint configuration", () -> !current(leader()).isJoint());
@@ -371,10 +371,10 @@ public abstract class ChangeScenarios extends ClusterScenarios {
         String asked = follower();
         long before = status(leader).last();
         cluster.others(leader).forEach(other -> cluster.cutOneWay(leader, other));
-        UnaryOperator<Configuration> wish = now -> now.withMetadata(Map.of("zone", "a"));
-        reconfigure(asked, wish);
+        UnaryOperator<Configuration> request = now -> now.withMetadata(Map.of("zone", "a"));
+        reconfigure(asked, request);
         until("an entry in the log of " + leader, () -> status(leader).last() > before);
-        Change repeated = reconfigure(leader, wish);
+        Change repeated = reconfigure(leader, request);
         until("another leader", () -> !cluster.leader().equals(Optional.of(leader)));
         assertThat(repeated.result().toCompletableFuture().getNow(new Result.Unknown("not ended")))
                 .as("nothing is decided")
@@ -435,13 +435,13 @@ public abstract class ChangeScenarios extends ClusterScenarios {
     public void aRepeatedCommandIsNotDoneBeforeAQuorumOfTheNextVotersHasTheLog() {
         form(1);
         join("n4", "n5", "n6");
-        UnaryOperator<Configuration> wish = now -> now.withVoters("n4", "n5", "n6");
-        Change change = reconfigure(leader(), wish);
+        UnaryOperator<Configuration> request = now -> now.withVoters("n4", "n5", "n6");
+        Change change = reconfigure(leader(), request);
         until("the end of the step CATCHING_UP", () -> change.progress().step().compareTo(Step.CATCHING_UP) > 0);
         cluster.crash("n5");
         cluster.crash("n6");
         cluster.runFor(5_000);
-        Change repeated = reconfigure("n4", wish);
+        Change repeated = reconfigure("n4", request);
         cluster.runFor(1_000);
         assertThat(repeated.result().toCompletableFuture().getNow(new Result.Unknown("not ended")))
                 .isNotInstanceOf(Result.Done.class);

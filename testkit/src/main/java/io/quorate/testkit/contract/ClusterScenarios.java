@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ArgumentsProvider;
  */
 abstract class ClusterScenarios implements ArgumentsProvider {
     /** The longest time to wait, in virtual milliseconds. */
-    static final int PATIENCE = 60_000;
+    static final int TIMEOUT = 60_000;
 
     /** Takes a snapshot every 20 entries. The log keeps no more entries, even if a member needs them. */
     static final SnapshotPolicy SHORT_LOG = new SnapshotPolicy(20, 1 << 20, 10, 0, 0, 20, 1 << 20);
@@ -52,7 +52,7 @@ abstract class ClusterScenarios implements ArgumentsProvider {
     }
 
     final void until(String what, BooleanSupplier done) {
-        assertThat(cluster.runUntil(done, PATIENCE))
+        assertThat(cluster.runUntil(done, TIMEOUT))
                 .as(() -> what + cluster.statuses())
                 .isTrue();
     }
@@ -164,8 +164,8 @@ abstract class ClusterScenarios implements ArgumentsProvider {
         return status(node).configuration().orElseThrow();
     }
 
-    final Change reconfigure(String asked, UnaryOperator<Configuration> wish) {
-        return replica(asked).reconfigure(wish.apply(current(asked)));
+    final Change reconfigure(String asked, UnaryOperator<Configuration> request) {
+        return replica(asked).reconfigure(request.apply(current(asked)));
     }
 
     final Change changeVoters(String asked, List<String> voters) {

@@ -130,7 +130,7 @@ abstract class LeadershipContract extends ProtocolCase {
                 cluster,
                 "another node leads",
                 () -> cluster.leader().isPresent() && !cluster.leader().get().equals(old),
-                PATIENCE);
+                TIMEOUT);
         String next = cluster.leader().orElseThrow();
         assertThat(next).as("the leader after the crash of the old one").isNotEqualTo(old);
         propose(cluster, "b");

@@ -114,7 +114,7 @@ public abstract class MajorityScenarios extends ClusterScenarios {
         join(name);
         Member successor = cluster.epochs().member(name);
         Change first = reconfigure(leader, now -> now.withReplaced(name));
-        for (int i = 0; i < PATIENCE && !current(leader).members().contains(successor); i++) {
+        for (int i = 0; i < TIMEOUT && !current(leader).members().contains(successor); i++) {
             cluster.runFor(1);
         }
         cluster.crash(name);
@@ -153,7 +153,7 @@ public abstract class MajorityScenarios extends ClusterScenarios {
             cluster.crash(third);
         }
         Change change = replica(leader).updateAddress(NodeId.of(moved), "elsewhere:7400");
-        for (int i = 0; i < PATIENCE && !change.result().toCompletableFuture().isDone(); i++) {
+        for (int i = 0; i < TIMEOUT && !change.result().toCompletableFuture().isDone(); i++) {
             cluster.runFor(1);
         }
         done(change);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.Extension;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 abstract class ProtocolCase implements Extension {
     /** Long enough for any election: 20 s. */
-    static final int PATIENCE = 2_000;
+    static final int TIMEOUT = 2_000;
 
     private volatile Optional<CoreCluster> newest = Optional.empty();
 
@@ -51,7 +51,7 @@ abstract class ProtocolCase implements Extension {
     }
 
     static String leader(CoreCluster cluster) {
-        until(cluster, "a node leads", () -> cluster.leader().isPresent(), PATIENCE);
+        until(cluster, "a node leads", () -> cluster.leader().isPresent(), TIMEOUT);
         return cluster.leader().orElseThrow();
     }
 
@@ -67,14 +67,14 @@ abstract class ProtocolCase implements Extension {
 
     /** Repeats a request until it is accepted. A leader may be new, or not ready for a change yet. */
     static void accepted(CoreCluster cluster, Supplier<Admission> request) {
-        for (int i = 0; i < PATIENCE; i++) {
+        for (int i = 0; i < TIMEOUT; i++) {
             if (request.get() == Admission.ACCEPTED) {
                 return;
             }
             cluster.run(1);
         }
         throw new AssertionError(
-                "Expected within " + PATIENCE + " ticks: the leader accepts. Its last answer: " + request.get());
+                "Expected within " + TIMEOUT + " ticks: the leader accepts. Its last answer: " + request.get());
     }
 
     static void propose(CoreCluster cluster, String command) {
@@ -92,7 +92,7 @@ abstract class ProtocolCase implements Extension {
     }
 
     static void untilDecides(CoreCluster cluster, String node, String command) {
-        until(cluster, node + " decides " + command, () -> cluster.decided(node).contains(command), PATIENCE);
+        until(cluster, node + " decides " + command, () -> cluster.decided(node).contains(command), TIMEOUT);
     }
 
     static void untilLeaderDecides(CoreCluster cluster, String command) {
@@ -100,7 +100,7 @@ abstract class ProtocolCase implements Extension {
                 cluster,
                 "a leader decides " + command,
                 () -> cluster.decided(leader(cluster)).contains(command),
-                PATIENCE);
+                TIMEOUT);
     }
 
     static void untilAllHaveDecided(CoreCluster cluster, String command) {
@@ -108,7 +108,7 @@ abstract class ProtocolCase implements Extension {
     }
 
     static void untilAll(CoreCluster cluster, String expected, Predicate<String> node) {
-        until(cluster, "all nodes " + expected, () -> cluster.names().stream().allMatch(node), PATIENCE);
+        until(cluster, "all nodes " + expected, () -> cluster.names().stream().allMatch(node), TIMEOUT);
     }
 
     /** Proposes a command and waits until all nodes have decided it. */

@@ -66,7 +66,7 @@ public abstract class ProtocolContract extends ReconfigurationContract {
                     "the only voter n1 grants read " + request,
                     () -> cluster.permits("n1").stream()
                             .anyMatch(permit -> permit.request() == request && permit.granted()),
-                    PATIENCE);
+                    TIMEOUT);
         }
     }
 
@@ -228,7 +228,7 @@ public abstract class ProtocolContract extends ReconfigurationContract {
                 cluster,
                 leader + " answers the read",
                 () -> !cluster.permits(leader).isEmpty(),
-                PATIENCE);
+                TIMEOUT);
         ReadPermit permit = cluster.permits(leader).get(0);
         assertThat(permit.request()).as("the request in the permit").isEqualTo(42);
         assertThat(permit.granted())
@@ -274,7 +274,7 @@ public abstract class ProtocolContract extends ReconfigurationContract {
                 .as("the first read that an isolated leader grants")
                 .isEmpty();
         cluster.heal();
-        until(cluster, "a node leads", () -> cluster.leader().isPresent(), PATIENCE);
+        until(cluster, "a node leads", () -> cluster.leader().isPresent(), TIMEOUT);
         cluster.run(500);
         assertThat(cluster.permits(leader).size())
                 .as("answers to %s accepted reads of %s, which has lost its quorum", asked, leader)

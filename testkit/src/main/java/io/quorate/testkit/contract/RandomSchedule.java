@@ -219,7 +219,7 @@ final class RandomSchedule {
                             && those.get()
                                     .allMatch(node -> cluster.decided(node).contains(command));
                 },
-                ProtocolCase.PATIENCE);
+                ProtocolCase.TIMEOUT);
     }
 
     private Stream<String> voters() {

@@ -91,7 +91,7 @@ abstract class ReconfigurationContract extends VoterContract {
         cluster.heal();
         decide(cluster, "a");
         stop(cluster);
-        until(cluster, old + " has a stop-sign", () -> cluster.changes().sealed(old), PATIENCE);
+        until(cluster, old + " has a stop-sign", () -> cluster.changes().sealed(old), TIMEOUT);
     }
 
     /** A new address and new metadata need no new epoch. The id of a configuration is the index of its entry. */
@@ -148,14 +148,14 @@ abstract class ReconfigurationContract extends VoterContract {
         String leader = leader(cluster);
         Configuration now = current(cluster, leader);
         long last = cluster.core(leader).status().last();
-        List<Configuration> wishes =
+        List<Configuration> requests =
                 new ArrayList<>(List.of(now.withProtocol("other"), now.withQuorums(new Quorums(3, 3))));
         if (!factory().changesVoters()) {
-            wishes.add(now.withVoters("n1", "n2"));
+            requests.add(now.withVoters("n1", "n2"));
         }
-        for (Configuration wish : wishes) {
-            assertThat(cluster.changes().reconfigure(leader, wish))
-                    .as("answer to a change within the epoch from %s to %s", now, wish)
+        for (Configuration request : requests) {
+            assertThat(cluster.changes().reconfigure(leader, request))
+                    .as("answer to a change within the epoch from %s to %s", now, request)
                     .isEqualTo(Admission.UNSUPPORTED);
         }
         assertThat(cluster.core(leader).status().last())
@@ -412,7 +412,7 @@ abstract class ReconfigurationContract extends VoterContract {
                 .as("a request to the leader to end the epoch")
                 .isEqualTo(Admission.ACCEPTED);
         long index = cluster.core(old).status().last();
-        for (int i = 0; i < PATIENCE && cluster.core(old).status().decided() < index; i++) {
+        for (int i = 0; i < TIMEOUT && cluster.core(old).status().decided() < index; i++) {
             if (cluster.inFlight().isEmpty()) {
                 cluster.tickAll(1);
             } else {

@@ -345,8 +345,8 @@ public abstract class ReconfigurationPolicyContract implements Extension {
     }
 
     /** Adds incarnations and addresses to the members, because a policy always sees them. */
-    private static Configuration known(Configuration wish) {
-        Configuration next = wish;
+    private static Configuration known(Configuration request) {
+        Configuration next = request;
         for (Member member : CoreCluster.members(9)) {
             next = next.member(member.id()).isPresent() ? next.withMember(member) : next;
         }
@@ -357,16 +357,16 @@ public abstract class ReconfigurationPolicyContract implements Extension {
         List<Question> questions = new ArrayList<>();
         for (Configuration bare : clusters()) {
             Configuration current = known(bare);
-            List<Configuration> wishes = new ArrayList<>(otherVoters(current));
-            wishes.add(current.withProtocol("other"));
-            wishes.add(current.withQuorums(
+            List<Configuration> requests = new ArrayList<>(otherVoters(current));
+            requests.add(current.withProtocol("other"));
+            requests.add(current.withQuorums(
                     new Quorums(current.voters().size(), current.voters().size())));
-            wishes.add(known(current.withLearners("n7")));
-            wishes.add(current.withMetadata(Map.of("zone", "a")));
-            wishes.add(current.withMember(new Member(NodeId.of("n1"), new UUID(0, 1), "elsewhere:1")));
-            wishes.add(current.withMember(new Member(NodeId.of("n1"), new UUID(9, 9), "n1:7400")));
-            wishes.removeIf(current::equals);
-            for (Configuration next : wishes) {
+            requests.add(known(current.withLearners("n7")));
+            requests.add(current.withMetadata(Map.of("zone", "a")));
+            requests.add(current.withMember(new Member(NodeId.of("n1"), new UUID(0, 1), "elsewhere:1")));
+            requests.add(current.withMember(new Member(NodeId.of("n1"), new UUID(9, 9), "n1:7400")));
+            requests.removeIf(current::equals);
+            for (Configuration next : requests) {
                 questions.add(new Question(current, next, can(false)));
                 questions.add(new Question(current, next, can(true)));
             }

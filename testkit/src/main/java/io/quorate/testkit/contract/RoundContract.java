@@ -29,7 +29,7 @@ abstract class RoundContract extends LeadershipContract {
     }
 
     private static void stepWhileNoneLeads(CoreCluster cluster, String slow) {
-        for (int i = 0; i < 10 * PATIENCE && cluster.leader().isEmpty(); i++) {
+        for (int i = 0; i < 10 * TIMEOUT && cluster.leader().isEmpty(); i++) {
             cluster.persistOne(slow);
             if (cluster.leader().isEmpty() && !cluster.inFlight().isEmpty()) {
                 cluster.deliver(cluster.inFlight().get(0));
@@ -135,7 +135,7 @@ abstract class RoundContract extends LeadershipContract {
                 message -> message.from().equals(node) || message.to().equals(node);
         int left = messages;
         for (int i = 0;
-                i < 10 * PATIENCE && left > 0 && cluster.leader().orElse(name).equals(name);
+                i < 10 * TIMEOUT && left > 0 && cluster.leader().orElse(name).equals(name);
                 i++) {
             List<Envelope> waiting = cluster.inFlight();
             if (waiting.isEmpty()) {
@@ -283,7 +283,7 @@ abstract class RoundContract extends LeadershipContract {
                     cluster,
                     old + " answers its reads",
                     () -> cluster.permits(old).size() == accepted,
-                    PATIENCE);
+                    TIMEOUT);
         }
     }
 
@@ -352,7 +352,7 @@ abstract class RoundContract extends LeadershipContract {
     /** Delivers single messages until a condition is true. Meanwhile, the clock of one node stands still. */
     private static void stepWithout(CoreCluster cluster, String paused, String expected, BooleanSupplier condition) {
         for (int i = 0; !condition.getAsBoolean(); i++) {
-            assertThat(i).as("steps until %s", expected).isLessThan(10 * PATIENCE);
+            assertThat(i).as("steps until %s", expected).isLessThan(10 * TIMEOUT);
             if (cluster.inFlight().isEmpty()) {
                 others(cluster, paused).forEach(name -> cluster.tick(name, 1));
             } else {

@@ -39,7 +39,7 @@ abstract class SafetyContract extends RoundContract {
         assertThat(cluster.propose(leader, commands))
                 .as("a proposal to the leader")
                 .isEqualTo(Admission.ACCEPTED);
-        for (int i = 0; i < PATIENCE && decided(cluster, leader) < before + commands.length; i++) {
+        for (int i = 0; i < TIMEOUT && decided(cluster, leader) < before + commands.length; i++) {
             if (cluster.inFlight().isEmpty()) {
                 cluster.tickAll(1);
             } else {
@@ -126,7 +126,7 @@ abstract class SafetyContract extends RoundContract {
             cluster.crash(old);
             cluster.restart(old);
             release(cluster, List.of(old));
-            for (int i = 0; i < PATIENCE && cluster.leader().isEmpty(); i++) {
+            for (int i = 0; i < TIMEOUT && cluster.leader().isEmpty(); i++) {
                 cluster.tickAll(1);
                 cluster.deliverAll(message -> !late.contains(message));
             }
@@ -245,7 +245,7 @@ abstract class SafetyContract extends RoundContract {
     private static void readAtOnce(CoreCluster cluster, String holder) {
         long reads = 0;
         boolean granted = false;
-        for (int i = 0; i < PATIENCE && !granted; i++) {
+        for (int i = 0; i < TIMEOUT && !granted; i++) {
             cluster.tickAll(1);
             boolean asked = false;
             while (!cluster.inFlight().isEmpty()) {

@@ -50,8 +50,8 @@ public abstract class SubscriptionScenarios extends ClusterScenarios {
     }
 
     /** Waits on a node until its state contains a number of commands. */
-    private CompletableFuture<Long> count(String node, long least) {
-        return replica(node).await(ledger -> Optional.of(ledger.view().count()).filter(count -> count >= least));
+    private CompletableFuture<Long> count(String node, long min) {
+        return replica(node).await(ledger -> Optional.of(ledger.view().count()).filter(count -> count >= min));
     }
 
     /**

@@ -187,12 +187,12 @@ abstract class TransportCase implements Extension {
     }
 
     private static void work(Transport.Poll poll) {
-        long patience = Duration.ofSeconds(1).toNanos();
+        long timeout = Duration.ofSeconds(1).toNanos();
         Thread worker = new Thread(
                 () -> {
                     boolean open = true;
                     while (open) {
-                        open = poll.poll(patience);
+                        open = poll.poll(timeout);
                     }
                 },
                 "polls");
@@ -276,13 +276,13 @@ abstract class TransportCase implements Extension {
     }
 
     /** Waits until the process holds at most this many threads and open files. Skipped if other tests run. */
-    final void awaitAtMost(long most) {
+    final void awaitAtMost(long max) {
         looksForLeaks = true;
         long deadline = System.nanoTime() + patience().toNanos();
-        for (long now = threadsAndFiles(); isAlone && now > most; now = threadsAndFiles()) {
+        for (long now = threadsAndFiles(); isAlone && now > max; now = threadsAndFiles()) {
             assertThat(System.nanoTime())
                     .withFailMessage(
-                            "not within %s: at most %d threads and open files; there are %d", patience(), most, now)
+                            "not within %s: at most %d threads and open files; there are %d", patience(), max, now)
                     .isLessThan(deadline);
             LockSupport.parkNanos(10_000_000);
         }
@@ -291,15 +291,15 @@ abstract class TransportCase implements Extension {
     /** Returns the used heap after a garbage collection; 0 if this process cannot measure it. */
     final long usedHeap() {
         WeakReference<Object> garbage = new WeakReference<>(new Object());
-        long least = Long.MAX_VALUE;
+        long min = Long.MAX_VALUE;
         // The serial collector may leave garbage in place, except in each fourth collection.
         for (int i = 0; i < 4 && isAlone; i++) {
             ManagementFactory.getMemoryMXBean().gc();
-            least = Math.min(
-                    least,
+            min = Math.min(
+                    min,
                     ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
         }
-        return isAlone && garbage.refersTo(null) ? least : 0;
+        return isAlone && garbage.refersTo(null) ? min : 0;
     }
 
     /** Fails if the heap has grown by several MiB. Correct transports differ by much less. */

@@ -24,7 +24,7 @@ public final class TransportNode implements Transport.Receiver {
 
     private final Hello hello;
     private final Transport transport;
-    private final Duration patience;
+    private final Duration timeout;
     private final List<Arrival> arrivals = new ArrayList<>();
     private final Map<NodeId, Hello> peers = new TreeMap<>();
     private final List<String> events = new ArrayList<>();
@@ -43,12 +43,12 @@ public final class TransportNode implements Transport.Receiver {
      *
      * @param hello the introduction of the node
      * @param transport the transport of the node
-     * @param patience the longest time to wait for an event
+     * @param timeout the longest time to wait for an event
      */
-    public TransportNode(Hello hello, Transport transport, Duration patience) {
+    public TransportNode(Hello hello, Transport transport, Duration timeout) {
         this.hello = hello;
         this.transport = transport;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /**
@@ -317,7 +317,7 @@ public final class TransportNode implements Transport.Receiver {
      * @param text the content of the frame
      */
     public void awaitText(String text) {
-        if (!hasText(text, patience)) {
+        if (!hasText(text, timeout)) {
             throw late("the frame '" + text + "' at " + id());
         }
     }
@@ -335,13 +335,13 @@ public final class TransportNode implements Transport.Receiver {
     }
 
     private void await(String what, BooleanSupplier holds) {
-        if (!waited(holds, patience)) {
+        if (!waited(holds, timeout)) {
             throw late(what);
         }
     }
 
     private synchronized AssertionError late(String what) {
-        return new AssertionError("not within " + patience + ": " + what + "; connections: ["
+        return new AssertionError("not within " + timeout + ": " + what + "; connections: ["
                 + Excerpt.end(events, ", ", 500) + "], frames: " + arrivals.size());
     }
 

@@ -50,10 +50,10 @@ abstract class VoterContract extends SafetyContract {
     }
 
     /** Requests a change until it is accepted. */
-    static void change(CoreCluster cluster, UnaryOperator<Configuration> wish) {
+    static void change(CoreCluster cluster, UnaryOperator<Configuration> request) {
         accepted(cluster, () -> {
             String leader = leader(cluster);
-            return cluster.changes().reconfigure(leader, wish.apply(current(cluster, leader)));
+            return cluster.changes().reconfigure(leader, request.apply(current(cluster, leader)));
         });
     }
 
@@ -65,7 +65,7 @@ abstract class VoterContract extends SafetyContract {
                 () -> voters.stream()
                         .map(name -> current(cluster, name))
                         .allMatch(now -> !now.isJoint() && now.voterIds().equals(wanted)),
-                PATIENCE);
+                TIMEOUT);
     }
 
     /** Learners copy the log, but do not lead, do not vote, and are not counted. */
@@ -118,7 +118,7 @@ abstract class VoterContract extends SafetyContract {
                         () -> voters.stream()
                                 .skip(1)
                                 .allMatch(name -> cluster.decided(name).contains("b")),
-                        PATIENCE);
+                        TIMEOUT);
             });
         }
     }
@@ -219,7 +219,7 @@ abstract class VoterContract extends SafetyContract {
             cluster.deliverAll();
             cluster.isolate(first);
             cluster.tick(first, 1);
-            for (int i = 0; i < PATIENCE && !rest.contains(cluster.leader().orElse(first)); i++) {
+            for (int i = 0; i < TIMEOUT && !rest.contains(cluster.leader().orElse(first)); i++) {
                 cluster.tickAll(1);
                 cluster.deliverAll(
                         message -> cluster.leader().filter(rest::contains).isEmpty());

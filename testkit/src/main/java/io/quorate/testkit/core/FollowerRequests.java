@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /** Acts as the clients of followers: at random, they wait for commands, and their reads reach a leader after a delay. */
 final class FollowerRequests {
-    private static final int MOST_UNDER_WAY = 20;
+    private static final int MAX_UNDER_WAY = 20;
 
     private final CoreDriver driver;
     private final Randomness random;
@@ -30,7 +30,7 @@ final class FollowerRequests {
                 ask(node, follower);
             }
         }
-        int arriving = (int) random.below(MOST_UNDER_WAY);
+        int arriving = (int) random.below(MAX_UNDER_WAY);
         if (arriving < underWay.size()) {
             Admission answer = underWay.remove(arriving).get();
             driver.trace.add("the read is " + answer);

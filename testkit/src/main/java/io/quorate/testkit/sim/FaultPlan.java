@@ -13,12 +13,12 @@ import java.util.List;
  */
 public final class FaultPlan {
     private static final int FEWEST = 4;
-    private static final int MOST_IN_CALM = 16;
-    private static final int MOST_IN_STORM = 60;
+    private static final int MAX_IN_CALM = 16;
+    private static final int MAX_IN_STORM = 60;
     private static final int SIEGE = 8;
-    private static final int MOST_PAUSES = 12;
+    private static final int MAX_PAUSES = 12;
     /** A leader reads its clocks less often for a command, from its arrival to its result. */
-    private static final int MOST_READS = 12;
+    private static final int MAX_READS = 12;
 
     private static final long SHORTEST_MILLIS = 30;
     private static final long LONGEST_IN_CALM_MILLIS = 8_000;
@@ -75,7 +75,7 @@ public final class FaultPlan {
 
     private List<Fault> grow() {
         List<Kind> kinds = selection();
-        long count = random.between(FEWEST, storm ? MOST_IN_STORM : MOST_IN_CALM);
+        long count = random.between(FEWEST, storm ? MAX_IN_STORM : MAX_IN_CALM);
         List<Fault> faults = new ArrayList<>();
         faults.add(fault(Kind.CRASH));
         faults.add(fault(kinds.get(1)));
@@ -95,7 +95,7 @@ public final class FaultPlan {
 
     /** Adds pauses in the middle of tasks, and a state machine that hangs for so long that its leader must give way. */
     private void addFaultsOfTheHost(List<Fault> faults) {
-        for (long left = random.chance(0.4) ? random.between(1, MOST_PAUSES) : 0; left > 0; left--) {
+        for (long left = random.chance(0.4) ? random.between(1, MAX_PAUSES) : 0; left > 0; left--) {
             faults.add(fault(Kind.PAUSE_AT_CLOCK));
         }
         if (random.chance(0.15)) {
@@ -188,7 +188,7 @@ public final class FaultPlan {
             case LOSS, DUPLICATION, REORDERING -> (int) random.between(1, 40);
             case DELAY -> (int) random.between(2, 400);
             case CRASH_AT_PROMISE -> (int) random.between(5, 500);
-            case PAUSE_AT_CLOCK -> (int) random.between(1, MOST_READS);
+            case PAUSE_AT_CLOCK -> (int) random.between(1, MAX_READS);
             case SLOW_DISK -> (int) random.between(5, 200);
             default -> 0;
         };

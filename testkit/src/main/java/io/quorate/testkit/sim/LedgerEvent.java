@@ -14,7 +14,7 @@ public sealed interface LedgerEvent {
     int RETAINED_BYTES = 4_000;
 
     /** Fits an answer to a remote client even under tight limits. */
-    int MOST_PADDING = 1_500;
+    int MAX_PADDING = 1_500;
 
     /** More than an event needs in the feed, apart from its padding. */
     int FIXED_BYTES = 50;
@@ -54,7 +54,7 @@ public sealed interface LedgerEvent {
     static List<LedgerEvent> of(Ledger.View view, int version) {
         List<LedgerEvent> events = new ArrayList<>(List.of(new Entered(view.digest())));
         if (view.digest() % 2 == 0) {
-            events.add(new Bulky("x".repeat(Math.floorMod(view.digest(), MOST_PADDING))));
+            events.add(new Bulky("x".repeat(Math.floorMod(view.digest(), MAX_PADDING))));
         }
         if (view.count() % 3 == 0 && version >= 2) {
             events.add(new Audited(view.count()));

@@ -16,12 +16,12 @@ public record SimEpochs(SimCluster cluster) {
     /**
      * Ends the epoch: asks the leader's core to append a stop-sign.
      *
-     * @param wish changes the current configuration to the next one; it may name nodes without addresses
+     * @param request changes the current configuration to the next one; it may name nodes without addresses
      * @return the answer of the core; NOT_LEADER without a leader
      */
-    public Admission handOver(UnaryOperator<Configuration> wish) {
+    public Admission handOver(UnaryOperator<Configuration> request) {
         return cluster.leader()
-                .map(leader -> change(leader, now -> wish.apply(now).nextEpoch()))
+                .map(leader -> change(leader, now -> request.apply(now).nextEpoch()))
                 .orElse(Admission.NOT_LEADER);
     }
 
@@ -29,14 +29,14 @@ public record SimEpochs(SimCluster cluster) {
      * Requests a change from the core of one node, even if it does not lead.
      *
      * @param node the name of the node
-     * @param wish changes the current configuration to the next one; it may name nodes without addresses
+     * @param request changes the current configuration to the next one; it may name nodes without addresses
      * @return the answer of the core; NOT_LEADER if the node runs no core
      */
-    public Admission change(String node, UnaryOperator<Configuration> wish) {
+    public Admission change(String node, UnaryOperator<Configuration> request) {
         return cluster.node(node)
                 .core()
                 .map(core -> {
-                    Configuration next = wish.apply(core.status().configuration());
+                    Configuration next = request.apply(core.status().configuration());
                     for (Member member : next.members()) {
                         next = next.withMember(member(member.id().text()));
                     }

@@ -61,8 +61,8 @@ final class SimPipe {
     }
 
     /** Limits the bandwidth for the next frames. */
-    void limit(long mostBytesPerSecond) {
-        bytesPerSecond = mostBytesPerSecond;
+    void limit(long maxBytesPerSecond) {
+        bytesPerSecond = maxBytesPerSecond;
     }
 
     /** Lets nothing arrive for some time. */

@@ -160,8 +160,8 @@ public record SimSetup(
         long step = random.chance(0.5) ? 1 : random.between(1, entries);
         long margin = random.chance(0.5) ? 0 : random.below(entries);
         long bytes = random.chance(0.7) ? 1 << 20 : random.between(200, 5_000);
-        long most = random.chance(0.9) ? entries + random.below(20) : 1 << 30;
-        return new SnapshotPolicy(entries, bytes, step, margin, 1 << 30, most, 1 << 30);
+        long max = random.chance(0.9) ? entries + random.below(20) : 1 << 30;
+        return new SnapshotPolicy(entries, bytes, step, margin, 1 << 30, max, 1 << 30);
     }
 
     /**

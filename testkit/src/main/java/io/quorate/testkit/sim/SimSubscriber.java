@@ -94,12 +94,12 @@ final class SimSubscriber implements Subscriber {
 
     /** True if the log must still have the next command. It may have lost a few undecided entries at its end. */
     private boolean isKept() {
-        long most = world.setup.snapshots().maxEntries() / 2 - UNDECIDED;
+        long max = world.setup.snapshots().maxEntries() / 2 - UNDECIDED;
         return waitsAt == position
                 && world.setup.files().isEmpty()
                 && !world.isLosingData()
                 && fetched.getAsLong() == fetchedBefore
-                && replica.status().last() - position <= most;
+                && replica.status().last() - position <= max;
     }
 
     @Override

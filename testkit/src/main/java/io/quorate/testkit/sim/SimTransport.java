@@ -2,7 +2,7 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.NodeId;
 import io.quorate.internal.clients.ClientServer;
-import io.quorate.internal.clients.FrontDesk;
+import io.quorate.internal.clients.VisitorDispatcher;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Reception;
 import io.quorate.spi.Transport;
@@ -154,7 +154,7 @@ public final class SimTransport implements Transport {
 
     /** True if the replica counts a remote client, or memory for one. */
     public boolean holdsClients() {
-        ClientServer server = (ClientServer) ((FrontDesk) reception).clients();
+        ClientServer server = (ClientServer) ((VisitorDispatcher) reception).clients();
         return server.connected() != 0 || server.bytes() != 0;
     }
 

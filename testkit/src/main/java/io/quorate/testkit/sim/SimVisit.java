@@ -46,7 +46,7 @@ final class SimVisit implements Reception.Visitor {
     void dial() {
         world.trace.add(20, () -> name + " dials " + node);
         requests.send(0, this::knocked);
-        world.scheduler.after(link.patience().toMillis() * 1_000, onClient(() -> {
+        world.scheduler.after(link.timeout().toMillis() * 1_000, onClient(() -> {
             if (!isOpen) {
                 core.failed(link, "timeout");
             }

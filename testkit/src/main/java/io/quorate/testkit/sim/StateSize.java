@@ -87,7 +87,7 @@ public final class StateSize {
     }
 
     /** Returns the time that an operator must add to each deadline. Downloads are slow even before the state grows. */
-    public long patienceMillis() {
+    public long timeoutMillis() {
         return bulkBytes > 0 ? TASKS_PER_STEP * LONGEST_LARGE_MILLIS : 0;
     }
 

@@ -89,7 +89,7 @@ final class FlawedToy extends ToyProtocol {
         if (swallowed) {
             return Admission.ACCEPTED;
         }
-        if (is(ProtocolFlaw.TAKES_STALE_WISHES)) {
+        if (is(ProtocolFlaw.TAKES_STALE_REQUESTS)) {
             return super.reconfigure(next.at(log.configuration().id()));
         }
         return super.reconfigure(next);

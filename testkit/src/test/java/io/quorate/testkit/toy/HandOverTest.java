@@ -25,13 +25,13 @@ class HandOverTest {
         cluster.runFor(200);
     }
 
-    private void handsOver(UnaryOperator<Configuration> wish) {
+    private void handsOver(UnaryOperator<Configuration> request) {
         Admission[] last = {Admission.NOT_LEADER};
         cluster.runUntil(
                 () -> {
                     last[0] = last[0] == Admission.ACCEPTED
                             ? last[0]
-                            : cluster.epochs().handOver(wish);
+                            : cluster.epochs().handOver(request);
                     return last[0] == Admission.ACCEPTED;
                 },
                 5_000);
@@ -49,7 +49,7 @@ class HandOverTest {
     @Test
     void theSameMembersGoOnInTheNextEpoch() {
         formed();
-        handsOver(wish -> wish);
+        handsOver(request -> request);
         assertThat(cluster.runUntil(() -> cluster.epochs().converged(List.of("n1", "n2", "n3"), 1), 5_000))
                 .isTrue();
         decides("n2", "after");
@@ -59,7 +59,7 @@ class HandOverTest {
     @Test
     void aNewDirectoryTakesThePlaceOfAMember() {
         formed();
-        handsOver(wish -> wish.withVoters("n1", "n2", "n4"));
+        handsOver(request -> request.withVoters("n1", "n2", "n4"));
         assertThat(cluster.runUntil(() -> cluster.epochs().converged(List.of("n1", "n2", "n4"), 1), 5_000))
                 .isTrue();
         decides("n4", "after");
@@ -69,7 +69,7 @@ class HandOverTest {
     @Test
     void allMembersAreReplaced() {
         formed();
-        handsOver(wish -> wish.withVoters("n4", "n5", "n6"));
+        handsOver(request -> request.withVoters("n4", "n5", "n6"));
         assertThat(cluster.runUntil(() -> cluster.epochs().converged(List.of("n4", "n5", "n6"), 1), 5_000))
                 .isTrue();
         decides("n5", "after");
@@ -79,7 +79,7 @@ class HandOverTest {
     @Test
     void theProtocolIsSwitched() {
         formed();
-        handsOver(wish -> wish.withProtocol("other"));
+        handsOver(request -> request.withProtocol("other"));
         assertThat(cluster.runUntil(() -> cluster.epochs().converged(List.of("n1", "n2", "n3"), 1), 5_000))
                 .isTrue();
         decides("n3", "after");
@@ -92,7 +92,7 @@ class HandOverTest {
     @Test
     void aLearnerIsFedByTheRuntime() {
         formed();
-        handsOver(wish -> wish.withLearners("n4"));
+        handsOver(request -> request.withLearners("n4"));
         assertThat(cluster.runUntil(() -> cluster.epochs().converged(List.of("n1", "n2", "n3", "n4"), 1), 5_000))
                 .isTrue();
         decides("n4", "after");

@@ -49,7 +49,7 @@ enum ProtocolFlaw {
             "aChangeInPlaceIsDecidedByAll",
             "anImpossibleChangeIsRefused",
             "anotherIncarnationDoesNotReplaceAVoterInPlace"),
-    TAKES_STALE_WISHES("aStaleWishIsRefused"),
+    TAKES_STALE_REQUESTS("aStaleWishIsRefused"),
     FOLLOWS_AND_CHANGES("whoDoesNotLeadChangesNothing"),
     RETIRES_WHEN_IT_HANDS_OVER("aTransferLeavesALeader", "aTransferEndsUnderLoad", "aTransferHappensOnce"),
     BEGINS_EVERY_EPOCH_AT_ZERO("anEpochBeginsBehindAStopSign"),

@@ -13,9 +13,9 @@ import java.util.Optional;
 /**
  * Chooses the node for a request from several addresses. Asks only for the status, so that the request is sent once.
  *
- * @param patience the time after which silent nodes get no further attempt
+ * @param timeout the time after which silent nodes get no further attempt
  */
-record AdminTarget(Dialer dialer, List<String> addresses, Duration patience) {
+record AdminTarget(Dialer dialer, List<String> addresses, Duration timeout) {
     private static final Duration FIRST_LIMIT = Duration.ofSeconds(3);
 
     /**
@@ -27,7 +27,7 @@ record AdminTarget(Dialer dialer, List<String> addresses, Duration patience) {
         if (addresses.size() == 1) {
             return addresses.get(0);
         }
-        long end = System.nanoTime() + patience.toNanos();
+        long end = System.nanoTime() + timeout.toNanos();
         long slow = addresses.size();
         for (Duration limit = FIRST_LIMIT; ; limit = limit.multipliedBy(2)) {
             long share = Math.max(1, (end - System.nanoTime()) / slow);

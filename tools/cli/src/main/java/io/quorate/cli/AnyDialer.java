@@ -11,11 +11,11 @@ import java.util.List;
 /** Tries several dialers in turn, because an address does not show its transport. */
 record AnyDialer(List<Dialer> dialers) implements Dialer {
     @Override
-    public Conversation dial(String address, Duration patience) throws IOException {
+    public Conversation dial(String address, Duration timeout) throws IOException {
         IOException failure = new IOException("no transport on the class path can connect to nodes for administration");
         for (Dialer dialer : dialers) {
             try {
-                return dialer.dial(address, patience);
+                return dialer.dial(address, timeout);
             } catch (RefusedException e) {
                 throw e;
             } catch (IOException e) {

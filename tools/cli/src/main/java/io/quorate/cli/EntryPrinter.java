@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Prints described entries as they come: a line for each, or one JSON object for all. */
 final class EntryPrinter {
-    private static final int MOST_CHARACTERS = 4_000;
+    private static final int MAX_CHARACTERS = 4_000;
     private static final DateTimeFormatter DATE =
             new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
@@ -57,8 +57,8 @@ final class EntryPrinter {
     }
 
     private static String cut(String values) {
-        return values.length() > MOST_CHARACTERS
-                ? values.substring(0, MOST_CHARACTERS) + "... (--json shows the rest)"
+        return values.length() > MAX_CHARACTERS
+                ? values.substring(0, MAX_CHARACTERS) + "... (--json shows the rest)"
                 : values;
     }
 

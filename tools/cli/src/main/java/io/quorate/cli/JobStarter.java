@@ -30,7 +30,7 @@ record JobStarter(List<String> signalReset, OptionalLong mark) {
     static final int NOT_FOUND = 127;
 
     private static final String FENCING_NUMBER = "QUORATE_FENCING_NUMBER";
-    private static final long LEAST_MARK = 1L << 62;
+    private static final long MIN_MARK = 1L << 62;
     private static final int FIRST_REAL_TIME = 34;
     private static final int LAST_REAL_TIME = 64;
 
@@ -47,7 +47,7 @@ record JobStarter(List<String> signalReset, OptionalLong mark) {
 
     /** Tries which tools this machine has. */
     static JobStarter ofThisMachine() throws InterruptedException {
-        long mark = LEAST_MARK + new SecureRandom().nextLong(LEAST_MARK / 2);
+        long mark = MIN_MARK + new SecureRandom().nextLong(MIN_MARK / 2);
         if (!Files.exists(Path.of("/proc/self/limits")) || !works(marking(mark))) {
             return new JobStarter(List.of(), OptionalLong.empty());
         }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
             "6:the cluster does not serve now; nothing was changed",
         })
 final class LocksCommand implements Callable<Integer> {
-    private static final int MOST_LOCKS = 1_000_000;
+    private static final int MAX_LOCKS = 1_000_000;
 
     @Spec
     private CommandSpec spec;
@@ -101,7 +101,7 @@ final class LocksCommand implements Callable<Integer> {
 
     private void check() {
         UsageException.check(
-                limit > 0 && limit <= MOST_LOCKS, "--limit must be between 1 and " + MOST_LOCKS + ", not " + limit);
+                limit > 0 && limit <= MAX_LOCKS, "--limit must be between 1 and " + MAX_LOCKS + ", not " + limit);
         if (ended == null) {
             UsageException.check(number == null && !force, "--number and --force need --end NAME");
             return;

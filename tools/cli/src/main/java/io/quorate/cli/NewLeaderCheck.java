@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Checks the leader after a transfer. The new leader may lose its place again at once, or the status may be outdated.
  */
-record NewLeaderCheck(NodeId wanted, Duration patience) {
+record NewLeaderCheck(NodeId wanted, Duration timeout) {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Reads the status of a node. */
@@ -26,7 +26,7 @@ record NewLeaderCheck(NodeId wanted, Duration patience) {
     Answer answer(Look look) {
         long begin = System.nanoTime();
         Optional<NodeId> leader = leader(look);
-        while (!leader.equals(Optional.of(wanted)) && System.nanoTime() - begin < patience.toNanos()) {
+        while (!leader.equals(Optional.of(wanted)) && System.nanoTime() - begin < timeout.toNanos()) {
             LockSupport.parkNanos(PAUSE_NANOS);
             leader = leader(look);
         }

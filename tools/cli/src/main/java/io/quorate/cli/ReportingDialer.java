@@ -32,8 +32,8 @@ final class ReportingDialer implements Dialer {
     }
 
     @Override
-    public Conversation dial(String address, Duration patience) throws IOException {
-        long left = Math.min(patience.toNanos(), nanosLeft());
+    public Conversation dial(String address, Duration timeout) throws IOException {
+        long left = Math.min(timeout.toNanos(), nanosLeft());
         if (silence.isPresent()) {
             errors.println(AnswerPrinter.printable("quorate: no answer from " + address + " yet (" + silence.get()
                     + "); trying again for " + TypedDuration.text(limit) + " in all, which --timeout changes"));

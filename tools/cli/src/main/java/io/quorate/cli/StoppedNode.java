@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param directory the existing directory of its storage; empty if none is known
  */
 record StoppedNode(ReplicaBuilder builder, Path file, Optional<Path> directory) {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** Reads a part of a log. */
     interface Reader<T> {
@@ -81,7 +81,7 @@ record StoppedNode(ReplicaBuilder builder, Path file, Optional<Path> directory) 
             if (dialer.isEmpty()) {
                 return false;
             }
-            try (Dialer.Conversation visit = dialer.get().dial(settings.address(), PATIENCE)) {
+            try (Dialer.Conversation visit = dialer.get().dial(settings.address(), TIMEOUT)) {
                 return visit.host().node().equals(settings.node())
                         && visit.host()
                                 .cluster()

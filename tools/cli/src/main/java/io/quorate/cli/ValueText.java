@@ -18,7 +18,7 @@ enum ValueText {
     /** Only ASCII, so that the default charset loses nothing. */
     FOR_PROGRAMS("[^ -~]");
 
-    private static final int MOST_BYTES = 1_024;
+    private static final int MAX_BYTES = 1_024;
 
     private final Pattern escaped;
 
@@ -78,13 +78,13 @@ enum ValueText {
     /** Keeps printable ASCII, and writes other bytes as in a URL. */
     private static String encoded(ByteBuffer bytes) {
         StringBuilder text = new StringBuilder();
-        for (int i = 0; i < Math.min(bytes.remaining(), MOST_BYTES); i++) {
+        for (int i = 0; i < Math.min(bytes.remaining(), MAX_BYTES); i++) {
             byte one = bytes.get(bytes.position() + i);
             text.append(
                     one >= ' ' && one <= '~' && one != '%'
                             ? Character.toString(one)
                             : String.format(Locale.ROOT, "%%%02X", one));
         }
-        return text + (bytes.remaining() > MOST_BYTES ? "... (" + bytes.remaining() + " bytes)" : "");
+        return text + (bytes.remaining() > MAX_BYTES ? "... (" + bytes.remaining() + " bytes)" : "");
     }
 }

@@ -50,7 +50,7 @@ class AddAndRemoveVotersTest {
     }
 
     private static void await(Callable<Boolean> condition) {
-        Awaitility.await().atMost(AdminNodes.PATIENCE).until(condition);
+        Awaitility.await().atMost(AdminNodes.TIMEOUT).until(condition);
     }
 
     private AdminRun reconfigure(String through, String options) {
@@ -64,7 +64,7 @@ class AddAndRemoveVotersTest {
 
     private AdminRun repeatUntilDone(String through, String options) {
         return Awaitility.await()
-                .atMost(AdminNodes.PATIENCE)
+                .atMost(AdminNodes.TIMEOUT)
                 .until(() -> reconfigure(through, options), run -> run.exitCode() == ExitCode.OK);
     }
 

@@ -30,7 +30,7 @@ import org.awaitility.Awaitility;
 
 /** Replicas in this process with real connections. Each has its own configuration and directory. */
 final class AdminNodes implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Path directory;
     private final String protocol;
@@ -214,7 +214,7 @@ final class AdminNodes implements AutoCloseable {
 
     String leader() {
         Awaitility.await("a leader")
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> running.keySet().stream()
                         .anyMatch(node -> status(node)
                                 .leader()
@@ -239,11 +239,11 @@ final class AdminNodes implements AutoCloseable {
 
     /** Proposes a write until it is decided. */
     void write(String through) {
-        Awaitility.await("a write through " + through).atMost(PATIENCE).until(() -> {
+        Awaitility.await("a write through " + through).atMost(TIMEOUT).until(() -> {
             Outcome<Long> outcome = running.get(through)
                     .propose(new Add(1))
                     .toCompletableFuture()
-                    .get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+                    .get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             return outcome instanceof Outcome.Decided
                     && running.get(through).status().canServe();
         });

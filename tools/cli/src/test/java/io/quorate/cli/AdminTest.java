@@ -219,11 +219,11 @@ class AdminTest {
 
         nodes.startAt(moving, there);
         Awaitility.await("a note")
-                .atMost(AdminNodes.PATIENCE)
+                .atMost(AdminNodes.TIMEOUT)
                 .until(() ->
                         ask(asked, "status").out().contains("note: " + moving + " says that it listens at " + there));
         Awaitility.await("the node itself says what to do")
-                .atMost(AdminNodes.PATIENCE)
+                .atMost(AdminNodes.TIMEOUT)
                 .until(() -> quorate(List.of("admin", "--connect", there, "status"))
                         .out()
                         .contains("update-address " + moving + " " + there));
@@ -251,7 +251,7 @@ class AdminTest {
         all.forEach(nodes::start);
         all.forEach(nodes::write);
         Awaitility.await("new addresses")
-                .atMost(AdminNodes.PATIENCE)
+                .atMost(AdminNodes.TIMEOUT)
                 .until(() -> configuration("n1").members().stream()
                         .allMatch(member -> member.address()
                                 .equals(nodes.address(member.id().text()))));
@@ -267,10 +267,10 @@ class AdminTest {
         refused("runs with its directory", asked, "reconfigure", "--replace", lost, "--leader", asked);
         nodes.loseDirectory(lost);
         Awaitility.await("a note")
-                .atMost(AdminNodes.PATIENCE)
+                .atMost(AdminNodes.TIMEOUT)
                 .until(() -> ask(asked, "status").out().contains("reconfigure --replace " + lost));
         Awaitility.await("silence of the member")
-                .atMost(AdminNodes.PATIENCE)
+                .atMost(AdminNodes.TIMEOUT)
                 .until(() -> ask(asked, "reconfigure", "--replace", lost, "--dry-run")
                                 .exitCode()
                         == ExitCode.OK);
@@ -299,12 +299,12 @@ class AdminTest {
     void withoutAMajorityTheStatusSaysWhoIsMissedAndAChangeIsUnknown() throws IOException {
         start("raft");
         Awaitility.await("service")
-                .atMost(AdminNodes.PATIENCE)
+                .atMost(AdminNodes.TIMEOUT)
                 .until(() -> ask("n1", "status").exitCode() == ExitCode.OK);
         nodes.stop("n2");
         nodes.stop("n3");
         Awaitility.await("a lost quorum")
-                .atMost(AdminNodes.PATIENCE)
+                .atMost(AdminNodes.TIMEOUT)
                 .until(() -> ask("n1", "status")
                         .out()
                         .contains(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 final class AnyDialerTest {
     private static Dialer failing(IOException failure) {
-        return (address, patience) -> {
+        return (address, timeout) -> {
             throw failure;
         };
     }

@@ -296,7 +296,7 @@ final class CertsTest {
                     nodes.write(node);
                     if (plain.equals("accepted") && node.equals("n1")) {
                         Awaitility.await()
-                                .atMost(AdminNodes.PATIENCE)
+                                .atMost(AdminNodes.TIMEOUT)
                                 .untilAsserted(() -> assertThat(admin(0, nodes, "n1", "anna", "status"))
                                         .contains("note: n1 connects to [n2, n3] without TLS"));
                         assertThat(plainStatus(0, nodes, "n2")).doesNotContain("without TLS");
@@ -318,7 +318,7 @@ final class CertsTest {
         long connected = connections(nodes);
         certs(0);
         List<CompletionStage<Outcome<Long>>> outcomes = new ArrayList<>();
-        Awaitility.await("six new connections").atMost(AdminNodes.PATIENCE).until(() -> {
+        Awaitility.await("six new connections").atMost(AdminNodes.TIMEOUT).until(() -> {
             List.of("n1", "n2", "n3").forEach(node -> outcomes.add(nodes.propose(node)));
             return connections(nodes) >= connected + 6 && outcomes.size() > 20;
         });

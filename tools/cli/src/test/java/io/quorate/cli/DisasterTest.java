@@ -132,11 +132,11 @@ class DisasterTest {
         ends(ExitCode.OK, "restore", backup, "-c", nodes.file("n3"));
         nodes.start("n3");
         Awaitility.await("n3 is refused")
-                .atMost(AdminNodes.PATIENCE)
+                .atMost(AdminNodes.TIMEOUT)
                 .until(() -> nodes.status("n3").health().detail().contains("is outdated"));
         nodes.loseDirectory("n3");
         Awaitility.await("the old n3 is silent, and the new one replaces it")
-                .atMost(AdminNodes.PATIENCE)
+                .atMost(AdminNodes.TIMEOUT)
                 .untilAsserted(() ->
                         ends(ExitCode.OK, "admin", "--connect", nodes.address("n1"), "reconfigure", "--replace", "n3"));
         assertThat(nodes.sum("n3")).isEqualTo(sum);
@@ -246,7 +246,7 @@ class DisasterTest {
             nodes.write("n3");
             nodes.start("n1");
             Awaitility.await("the old n1 is refused")
-                    .atMost(AdminNodes.PATIENCE)
+                    .atMost(AdminNodes.TIMEOUT)
                     .until(() -> nodes.status("n1").health().state() == Health.State.HALTED);
             assertThat(nodes.status("n1").health().detail()).contains("was left behind");
             nodes.stop("n1");
@@ -260,7 +260,7 @@ class DisasterTest {
 
             nodes.startEmpty("n1");
             Awaitility.await("both wait")
-                    .atMost(AdminNodes.PATIENCE)
+                    .atMost(AdminNodes.TIMEOUT)
                     .until(() -> nodes.status("n3").waiting().size() == 2);
             ends(ExitCode.OK, "admin", "--connect", nodes.address("n3"), "reconfigure", "--add", "n1,n2");
             nodes.write("n1");
@@ -293,7 +293,7 @@ class DisasterTest {
             nodes.stop("n2");
             nodes.stop("n3");
             Awaitility.await("n1 lacks a quorum")
-                    .atMost(AdminNodes.PATIENCE)
+                    .atMost(AdminNodes.TIMEOUT)
                     .until(() -> nodes.status("n1").health().state() == Health.State.NO_QUORUM);
             assertThat(ends(ExitCode.OK, "recover", "-c", copy, "--yes", "--force")
                             .out())
@@ -350,7 +350,7 @@ class DisasterTest {
             }
             for (String node : List.of("n1", "n2")) {
                 Awaitility.await(node + " halts")
-                        .atMost(AdminNodes.PATIENCE)
+                        .atMost(AdminNodes.TIMEOUT)
                         .until(() -> nodes.status(node).health().state() == Health.State.HALTED);
                 assertThat(nodes.status(node).health().detail())
                         .containsSubsequence("keep this directory", "mistake", "quorate recover", "empty");
@@ -366,7 +366,7 @@ class DisasterTest {
             assertThat(nodes.sum(chosen)).isEqualTo(sum);
             NODES.stream().filter(node -> !node.equals(chosen)).forEach(nodes::startEmpty);
             Awaitility.await("both wait")
-                    .atMost(AdminNodes.PATIENCE)
+                    .atMost(AdminNodes.TIMEOUT)
                     .until(() -> nodes.status(chosen).waiting().size() == 2);
             ends(ExitCode.OK, "admin", "--connect", nodes.address(chosen), "reconfigure", "--voters", "n1,n2,n3");
             NODES.forEach(node -> assertThat(nodes.sum(node)).isEqualTo(sum));

@@ -15,7 +15,7 @@ class GroupWitnessTest {
         try (GroupWitness witness = new GroupWitness(JobStarter.ofThisMachine())) {
             long time = System.nanoTime();
             Awaitility.await().during(Duration.ofMillis(500)).until(() -> !witness.knowsAllUpTo(time));
-            Awaitility.await().atMost(AdminNodes.PATIENCE).until(() -> {
+            Awaitility.await().atMost(AdminNodes.TIMEOUT).until(() -> {
                 witness.look(System.nanoTime());
                 return witness.knowsAllUpTo(time);
             });

@@ -42,7 +42,7 @@ class JoinFilesTest {
             nodes.startWith("n2", join);
             nodes.startWith("n3", join);
             nodes.startWith("n1", members);
-            await().atMost(AdminNodes.PATIENCE)
+            await().atMost(AdminNodes.TIMEOUT)
                     .until(() -> NODES.stream()
                             .map(nodes::status)
                             .allMatch(status -> status.canServe()

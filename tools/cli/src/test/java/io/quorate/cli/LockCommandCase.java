@@ -98,7 +98,7 @@ abstract class LockCommandCase {
     }
 
     ProcessHandle awaitChild(Path file) throws IOException {
-        Awaitility.await().atMost(AdminNodes.PATIENCE).until(() -> Files.exists(file));
+        Awaitility.await().atMost(AdminNodes.TIMEOUT).until(() -> Files.exists(file));
         ProcessHandle child =
                 ProcessHandle.of(Long.parseLong(Files.readString(file).strip())).orElseThrow();
         started.add(child);

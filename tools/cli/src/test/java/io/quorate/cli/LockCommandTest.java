@@ -214,7 +214,7 @@ class LockCommandTest extends LockCommandCase {
         ProcessHandle child = awaitChild(file);
         ProcessTree tree = new ProcessTree(script.toHandle());
         tree.terminate();
-        tree.await(AdminNodes.PATIENCE, script::isAlive);
+        tree.await(AdminNodes.TIMEOUT, script::isAlive);
         assertThat(directory.resolve("child.term")).exists();
         assertThat(runs(child)).isTrue();
 

@@ -147,7 +147,7 @@ class LockSignalsTest {
 
     private static void await(Callable<Boolean> condition) {
         Awaitility.await()
-                .atMost(AdminNodes.PATIENCE)
+                .atMost(AdminNodes.TIMEOUT)
                 .pollInterval(Duration.ofMillis(20))
                 .until(condition);
     }

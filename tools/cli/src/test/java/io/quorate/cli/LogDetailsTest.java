@@ -66,7 +66,7 @@ class LogDetailsTest {
         try (Replica<Shelf> node = Quorate.start(
                 file, StateMachine.of(Shelf::new).command(1, Put.class).failingAlone())) {
             Awaitility.await()
-                    .atMost(AdminNodes.PATIENCE)
+                    .atMost(AdminNodes.TIMEOUT)
                     .until(() -> node.status().canServe());
             Instant date = node.propose(new Put("a\033[2J")).join().orThrow();
             node.propose(new Put("")).handle((outcome, failure) -> 0).join();

@@ -87,6 +87,6 @@ class MigrationOnACopyTest {
     }
 
     private static void await(Callable<Boolean> done) {
-        Awaitility.await().atMost(AdminNodes.PATIENCE).until(done);
+        Awaitility.await().atMost(AdminNodes.TIMEOUT).until(done);
     }
 }

@@ -377,7 +377,7 @@ class PointInTimeTest {
     private static void await(Callable<Boolean> done) {
         Awaitility.await()
                 .pollInterval(Duration.ofMillis(10))
-                .atMost(AdminNodes.PATIENCE)
+                .atMost(AdminNodes.TIMEOUT)
                 .until(done);
     }
 }

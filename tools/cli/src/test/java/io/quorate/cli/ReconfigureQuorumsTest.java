@@ -41,7 +41,7 @@ class ReconfigureQuorumsTest {
 
     private void awaitWaitingNode() {
         Awaitility.await()
-                .atMost(AdminNodes.PATIENCE)
+                .atMost(AdminNodes.TIMEOUT)
                 .until(() -> !nodes.status("n1").waiting().isEmpty());
     }
 
@@ -101,7 +101,7 @@ class ReconfigureQuorumsTest {
         awaitWaitingNode();
 
         String output = Awaitility.await()
-                .atMost(AdminNodes.PATIENCE)
+                .atMost(AdminNodes.TIMEOUT)
                 .until(() -> reconfigure("--replace n3"), run -> run.exitCode() != ExitCode.TRY_AGAIN)
                 .ended(ExitCode.OK);
 

@@ -21,16 +21,16 @@ import org.junit.jupiter.api.Test;
 
 /** A recovery needs evidence that the other members are absent. */
 final class RunningMemberCheckTest {
-    private static final Duration PATIENCE = Duration.ofMillis(200);
+    private static final Duration TIMEOUT = Duration.ofMillis(200);
 
     private static Optional<String> obstacle(Optional<Dialer> dialer, String address) {
         Member other = new Member(NodeId.of("n2"), new UUID(1, 1), address);
-        return new RunningMemberCheck(dialer, PATIENCE).obstacle(List.of(other));
+        return new RunningMemberCheck(dialer, TIMEOUT).obstacle(List.of(other));
     }
 
     private static Optional<String> obstacle(IOException failure) {
         return obstacle(
-                Optional.of((address, patience) -> {
+                Optional.of((address, timeout) -> {
                     throw failure;
                 }),
                 "n2:7400");
@@ -38,12 +38,12 @@ final class RunningMemberCheckTest {
 
     private static Optional<String> servingMember(Optional<Dialer> dialer, String address) {
         Member other = new Member(NodeId.of("n2"), new UUID(1, 1), address);
-        return new RunningMemberCheck(dialer, PATIENCE).servingMember("orders", List.of(other));
+        return new RunningMemberCheck(dialer, TIMEOUT).servingMember("orders", List.of(other));
     }
 
     @Test
     void theFlagPassesAMemberThatCannotBeAsked() {
-        Dialer refusing = (address, patience) -> {
+        Dialer refusing = (address, timeout) -> {
             throw new Dialer.RefusedException("no certificate");
         };
         assertThat(servingMember(Optional.of(refusing), "n2:7400")).isEmpty();
@@ -87,7 +87,7 @@ final class RunningMemberCheckTest {
     @Test
     void aTransportThatCannotAskNeedsTheFlagUnlessAllMembersAreNamed() {
         assertThat(obstacle(Optional.empty(), "n2:7400").orElseThrow()).contains("cannot ask [n2]", "--force");
-        assertThat(new RunningMemberCheck(Optional.empty(), PATIENCE).obstacle(List.of()))
+        assertThat(new RunningMemberCheck(Optional.empty(), TIMEOUT).obstacle(List.of()))
                 .isEmpty();
     }
 }

@@ -33,7 +33,7 @@ final class SlowClientHandshakeTest {
         try (node;
                 Relay proxy = new Relay(address, stall)) {
             Clients.to(proxy.address())
-                    .deadline(AdminNodes.PATIENCE)
+                    .deadline(AdminNodes.TIMEOUT)
                     .connect(Coordination.MACHINE)
                     .close();
             assertThat(proxy.connections()).isGreaterThan(1);

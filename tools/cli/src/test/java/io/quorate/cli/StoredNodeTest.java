@@ -82,7 +82,7 @@ class StoredNodeTest {
 
     private static long increment(Replica<AtomicLong> replica) {
         Awaitility.await("service")
-                .atMost(AdminNodes.PATIENCE)
+                .atMost(AdminNodes.TIMEOUT)
                 .until(() -> replica.status().canServe());
         return replica.propose(new Increment()).join().orThrow();
     }
@@ -90,7 +90,7 @@ class StoredNodeTest {
     /** Proposes commands until the log has lost its beginning, and returns the number. */
     private static long shortenLog(Replica<AtomicLong> replica) {
         Awaitility.await("a shorter log")
-                .atMost(AdminNodes.PATIENCE)
+                .atMost(AdminNodes.TIMEOUT)
                 .until(() -> increment(replica) > 0 && replica.status().base() > 0);
         return increment(replica);
     }
@@ -202,7 +202,7 @@ class StoredNodeTest {
         try (Replica<AtomicLong> n1 = Quorate.start(file("orders", "n1", "db1"), converting);
                 Replica<Counter> n2 = Quorate.start(unconverted, StateMachine.of(Counter::new))) {
             Awaitility.await("service")
-                    .atMost(AdminNodes.PATIENCE)
+                    .atMost(AdminNodes.TIMEOUT)
                     .until(() -> n1.status().canServe() && n2.status().canServe());
             assertThat(ends(ExitCode.UNKNOWN, "admin", "--connect", first, "check"))
                     .containsPattern("n2 +no answer")
@@ -224,7 +224,7 @@ class StoredNodeTest {
             assertThat(ends(ExitCode.FAILED, "admin", "--connect", first, "check"))
                     .contains("states differ", "a database is damaged");
             Awaitility.await("the alarm")
-                    .atMost(AdminNodes.PATIENCE)
+                    .atMost(AdminNodes.TIMEOUT)
                     .until(() -> n1.health().detail().contains("a database is damaged"));
         }
     }

@@ -235,7 +235,7 @@ class TypedInputTest {
             run(6, (Object[]) advised);
             nodes.startEmpty("n2");
             nodes.startEmpty("n3");
-            Awaitility.await().atMost(AdminNodes.PATIENCE).untilAsserted(() -> run(0, (Object[]) advised));
+            Awaitility.await().atMost(AdminNodes.TIMEOUT).untilAsserted(() -> run(0, (Object[]) advised));
         }
     }
 

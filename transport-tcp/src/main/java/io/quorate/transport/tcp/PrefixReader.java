@@ -29,7 +29,7 @@ final class PrefixReader extends ChannelInboundHandlerAdapter {
     @Override
     public void channelActive(ChannelHandlerContext context) {
         channel = context.channel();
-        timer = channel.eventLoop().schedule(this::giveUp, port.patience().toNanos(), TimeUnit.NANOSECONDS);
+        timer = channel.eventLoop().schedule(this::giveUp, port.timeout().toNanos(), TimeUnit.NANOSECONDS);
         port.opened(this);
     }
 

@@ -96,11 +96,11 @@ record Probe(TransportContext transport, Supplier<VisitorSocket> sockets, Comple
     }
 
     private TcpConversation open(InetSocketAddress address, Knock knock) throws IOException {
-        Duration patience = transport.settings().handshakeTimeout();
+        Duration timeout = transport.settings().handshakeTimeout();
         VisitorSocket socket = sockets.get();
         try {
             return TcpConversation.open(
-                    socket, address, knock, patience, transport.tls().map(TransportTls::credentials));
+                    socket, address, knock, timeout, transport.tls().map(TransportTls::credentials));
         } catch (TlsFailedException e) {
             if (Credentials.isDistrust(e)) {
                 throw untrusted(e.getMessage());
@@ -117,12 +117,12 @@ record Probe(TransportContext transport, Supplier<VisitorSocket> sockets, Comple
     /** Even if plaintext is refused, the answer tells a running cluster from a proxy without a node, so that no second one forms. */
     private TcpConversation openPlain(InetSocketAddress address, Knock knock, TlsFailedException failure)
             throws IOException {
-        Duration patience = transport.settings().handshakeTimeout();
+        Duration timeout = transport.settings().handshakeTimeout();
         if (transport.settings().acceptsPlain()) {
-            return TcpConversation.open(sockets.get(), address, knock, patience, Optional.empty());
+            return TcpConversation.open(sockets.get(), address, knock, timeout, Optional.empty());
         }
         try {
-            TcpConversation.open(sockets.get(), address, knock, patience, Optional.empty())
+            TcpConversation.open(sockets.get(), address, knock, timeout, Optional.empty())
                     .close();
         } catch (IOException e) {
             throw failure;

@@ -79,7 +79,7 @@ final class SharedPort {
     }
 
     /** Returns the time that a connection gets for its prefix: the longest time for a handshake of any group. */
-    Duration patience() {
+    Duration timeout() {
         return groups.values().stream()
                 .map(group -> group.transport.settings().handshakeTimeout())
                 .max(Comparator.naturalOrder())

@@ -56,13 +56,13 @@ final class TcpConversation implements Conversation {
             VisitorSocket socket,
             InetSocketAddress address,
             Knock purpose,
-            Duration patience,
+            Duration timeout,
             Optional<Credentials> credentials)
             throws IOException {
         // Encode the message before either end measures the duration of the handshake. A new program must first load
         // classes for it, which takes seconds on an overloaded machine.
         byte[] knock = Handshake.bytes(purpose).array();
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         try {
             socket.setTcpNoDelay(true);
             socket.connect(address, millisUntil(deadline));
@@ -173,8 +173,8 @@ final class TcpConversation implements Conversation {
     }
 
     @Override
-    public Optional<ByteBuffer> hear(Duration patience) throws IOException {
-        long deadline = System.nanoTime() + patience.toNanos();
+    public Optional<ByteBuffer> hear(Duration timeout) throws IOException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (heard.isEmpty() && System.nanoTime() < deadline) {
             read((int) Math.min(millisUntil(deadline), KEEP_ALIVE_MILLIS));
             if (System.nanoTime() - lastWrite > KEEP_ALIVE_MILLIS * 1_000_000) {

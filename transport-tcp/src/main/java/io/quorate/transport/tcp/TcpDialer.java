@@ -38,7 +38,7 @@ public final class TcpDialer implements Dialer {
     }
 
     @Override
-    public Conversation dial(String address, Duration patience) throws IOException {
+    public Conversation dial(String address, Duration timeout) throws IOException {
         HostPort place;
         try {
             place = HostPort.ofNode(address);
@@ -53,7 +53,7 @@ public final class TcpDialer implements Dialer {
                 source.ofVisitor(Role.ADMIN, there.getAddress().isLoopbackAddress());
         try {
             VisitorSocket socket = new VisitorSocket(HostPort.group(address));
-            return TcpConversation.open(socket, there, Handshake.Knock.VISIT, patience, credentials);
+            return TcpConversation.open(socket, there, Handshake.Knock.VISIT, timeout, credentials);
         } catch (TlsFailedException e) {
             // A secret applies unasked, so a connection that has only ended may have met another transport, or a proxy
             // without a node.

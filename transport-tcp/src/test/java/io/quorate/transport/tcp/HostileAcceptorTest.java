@@ -30,7 +30,7 @@ final class HostileAcceptorTest extends TcpCase {
     @BeforeEach
     void listen() throws IOException {
         server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-        server.setSoTimeout((int) PATIENCE.toMillis());
+        server.setSoTimeout((int) TIMEOUT.toMillis());
     }
 
     @AfterEach

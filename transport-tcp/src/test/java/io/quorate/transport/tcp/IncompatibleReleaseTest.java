@@ -34,7 +34,7 @@ final class IncompatibleReleaseTest extends TcpCase {
     @BeforeEach
     void dialThePeer() throws IOException {
         peer = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"));
-        peer.setSoTimeout((int) PATIENCE.toMillis());
+        peer.setSoTimeout((int) TIMEOUT.toMillis());
         Hello plain = RawSocket.hello("orders", "n1", 1);
         Hello self = new Hello("orders", N1, plain.incarnation(), plain.start(), address, plain.protocols());
         transport.start(self, new Transport.Receiver() {

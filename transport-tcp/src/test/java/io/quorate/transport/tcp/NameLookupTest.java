@@ -106,7 +106,7 @@ final class NameLookupTest extends TcpCase {
         Linux.assume(Linux.LOOPBACK_NETWORK);
         names.put("two", new InetAddress[] {address(2), address(1)});
         assertThat(Probe.of(transport, named()).toCompletableFuture())
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(TIMEOUT)
                 .isEqualTo(other.hello());
     }
 
@@ -203,7 +203,7 @@ final class NameLookupTest extends TcpCase {
         names.put("two", new InetAddress[] {address(1)});
         service = new CompletableFuture<>();
         try (ServerSocket server = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
-            server.setSoTimeout((int) PATIENCE.toMillis());
+            server.setSoTimeout((int) TIMEOUT.toMillis());
             PeerLink removed = new PeerLink(transport, N2, "two:" + server.getLocalPort());
             CompletableFuture.runAsync(removed::dial, transport.loop()::execute).join();
             transport.loop().execute(removed::close);

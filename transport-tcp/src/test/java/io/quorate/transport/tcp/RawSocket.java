@@ -18,13 +18,13 @@ import java.util.zip.CRC32C;
 
 /** The other end of a connection. The test controls every byte. */
 final class RawSocket implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 20_000;
+    private static final int TIMEOUT_MILLIS = 20_000;
 
     private final Socket socket;
 
     RawSocket(Socket socket) throws IOException {
         this.socket = socket;
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         socket.setTcpNoDelay(true);
     }
 
@@ -42,7 +42,7 @@ final class RawSocket implements AutoCloseable {
         HostPort place = HostPort.ofNode(address);
         Socket socket = new Socket();
         socket.bind(new InetSocketAddress(from, 0));
-        socket.connect(new InetSocketAddress(place.host(), place.port()), PATIENCE_MILLIS);
+        socket.connect(new InetSocketAddress(place.host(), place.port()), TIMEOUT_MILLIS);
         return new RawSocket(socket);
     }
 
@@ -122,10 +122,10 @@ final class RawSocket implements AutoCloseable {
     /** Reads and drops frames. Keep-alives do not count. */
     void readFrames(int count) throws IOException {
         DataInputStream in = new DataInputStream(socket.getInputStream());
-        long deadline = System.nanoTime() + PATIENCE_MILLIS * 1_000_000L;
+        long deadline = System.nanoTime() + TIMEOUT_MILLIS * 1_000_000L;
         for (int left = count; left > 0; ) {
             if (System.nanoTime() > deadline) {
-                throw new AssertionError(left + " frames are missing after " + PATIENCE_MILLIS + " ms");
+                throw new AssertionError(left + " frames are missing after " + TIMEOUT_MILLIS + " ms");
             }
             int length = in.readInt();
             in.readInt();
@@ -156,15 +156,15 @@ final class RawSocket implements AutoCloseable {
 
     /** Waits until the other end closes the connection. Skips all data before that. */
     void awaitClosed() {
-        long deadline = System.nanoTime() + PATIENCE_MILLIS * 1_000_000L;
+        long deadline = System.nanoTime() + TIMEOUT_MILLIS * 1_000_000L;
         try {
             while (socket.getInputStream().read() >= 0) {
                 if (System.nanoTime() > deadline) {
-                    throw new AssertionError("still open, and talking, after " + PATIENCE_MILLIS + " ms");
+                    throw new AssertionError("still open, and talking, after " + TIMEOUT_MILLIS + " ms");
                 }
             }
         } catch (SocketTimeoutException e) {
-            throw new AssertionError("still open after " + PATIENCE_MILLIS + " ms", e);
+            throw new AssertionError("still open after " + TIMEOUT_MILLIS + " ms", e);
         } catch (IOException e) {
             // A reset also ends the connection.
         }

@@ -92,7 +92,7 @@ final class SecretTest extends TcpCase {
         String plain = start(N1, new Settings()).hello().address();
         Secret.create(directory.resolve(".quorate"));
         Dialer visitor = new TcpDialer(new CredentialSource(Optional.empty(), "", directory));
-        assertThatThrownBy(() -> visitor.dial(plain, PATIENCE))
+        assertThatThrownBy(() -> visitor.dial(plain, TIMEOUT))
                 .hasMessageContainingAll("without TLS", "QUORATE_SECRET=none");
     }
 
@@ -123,9 +123,9 @@ final class SecretTest extends TcpCase {
         List<Dialer.Conversation> open = new ArrayList<>();
         try {
             while (open.size() < Visitors.MAX_VISITORS) {
-                open.add(dialer.dial(address, PATIENCE));
+                open.add(dialer.dial(address, TIMEOUT));
             }
-            assertThatThrownBy(() -> dialer.dial(address, PATIENCE)).hasMessageContaining("16 visitors already");
+            assertThatThrownBy(() -> dialer.dial(address, TIMEOUT)).hasMessageContaining("16 visitors already");
         } finally {
             open.forEach(Dialer.Conversation::close);
         }

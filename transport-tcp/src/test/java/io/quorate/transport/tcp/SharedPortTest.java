@@ -69,7 +69,7 @@ class SharedPortTest extends TcpCase {
         }
         Hello plain = RawSocket.hello(cluster, id.text(), 1);
         Hello hello = new Hello(cluster, id, plain.incarnation(), plain.start(), address, plain.protocols());
-        TransportNode node = new TransportNode(hello, new TcpTransport(settings.build()), PATIENCE);
+        TransportNode node = new TransportNode(hello, new TcpTransport(settings.build()), TIMEOUT);
         nodes.add(node);
         return node.start();
     }
@@ -208,7 +208,7 @@ class SharedPortTest extends TcpCase {
         usesTls = withTls;
         TransportNode other = start(N1, 7);
         Dialer dialer = administrator("shop");
-        assertThatThrownBy(() -> dialer.dial(first + "/8", PATIENCE))
+        assertThatThrownBy(() -> dialer.dial(first + "/8", TIMEOUT))
                 .isInstanceOf(ConnectException.class)
                 .hasMessageContaining("does not run group 8");
         TransportNode asker = start(N2, 8);
@@ -225,10 +225,10 @@ class SharedPortTest extends TcpCase {
         assertThatThrownBy(() -> probe(asker, first)).hasRootCauseInstanceOf(MalformedURLException.class);
         assertThatThrownBy(() -> probe(asker, second + "/7")).hasRootCauseInstanceOf(MalformedURLException.class);
         Dialer dialer = administrator("shop");
-        assertThatThrownBy(() -> dialer.dial(first, PATIENCE))
+        assertThatThrownBy(() -> dialer.dial(first, TIMEOUT))
                 .isInstanceOf(Dialer.RefusedException.class)
                 .hasMessageContaining("add the number of the group");
-        assertThatThrownBy(() -> dialer.dial(second + "/7", PATIENCE))
+        assertThatThrownBy(() -> dialer.dial(second + "/7", TIMEOUT))
                 .isInstanceOf(Dialer.RefusedException.class)
                 .hasMessageContaining("remove the number of the group");
     }
@@ -274,7 +274,7 @@ class SharedPortTest extends TcpCase {
         usesTls = true;
         start(N1, 7);
         Dialer dialer = administrator(other);
-        assertThatThrownBy(() -> dialer.dial(first + "/7", PATIENCE))
+        assertThatThrownBy(() -> dialer.dial(first + "/7", TIMEOUT))
                 .hasMessageContaining("the certificate is not for its cluster");
     }
 
@@ -292,7 +292,7 @@ class SharedPortTest extends TcpCase {
             await("a refusal", () -> counters(own).refused.sum() > 0);
             assertThat(intruder.events()).isEmpty();
             Dialer dialer = administrator("shop");
-            assertThatThrownBy(() -> dialer.dial(address, PATIENCE)).hasMessageContaining("not for its cluster");
+            assertThatThrownBy(() -> dialer.dial(address, TIMEOUT)).hasMessageContaining("not for its cluster");
             intruder.close();
             own.close();
         }

@@ -43,7 +43,7 @@ final class SocketErrorTest extends TcpCase {
         Hello plain = RawSocket.hello("orders", "n1", 1);
         String address = FreePorts.address();
         Hello hello = new Hello("orders", plain.node(), plain.incarnation(), plain.start(), address, plain.protocols());
-        TransportNode node = new TransportNode(hello, new TcpTransport(new Settings().build(), sockets), PATIENCE);
+        TransportNode node = new TransportNode(hello, new TcpTransport(new Settings().build(), sockets), TIMEOUT);
         try {
             String nobody = FreePorts.address();
             node.start().transport().dial(Map.of(N2, nobody));

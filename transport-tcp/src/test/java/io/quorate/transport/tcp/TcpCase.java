@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 abstract class TcpCase {
     static final NodeId N1 = NodeId.of("n1");
     static final NodeId N2 = NodeId.of("n2");
-    static final Duration PATIENCE = Duration.ofSeconds(20);
+    static final Duration TIMEOUT = Duration.ofSeconds(20);
     /** Longer than any test. */
     static final Duration LONG = Duration.ofMinutes(5);
 
@@ -66,7 +66,7 @@ abstract class TcpCase {
     final TransportNode node(NodeId id, String address, TcpSettings settings) {
         Hello plain = RawSocket.hello("orders", id.text(), 1);
         Hello hello = new Hello("orders", id, plain.incarnation(), plain.start(), address, plain.protocols());
-        TransportNode node = new TransportNode(hello, new TcpTransport(settings), PATIENCE);
+        TransportNode node = new TransportNode(hello, new TcpTransport(settings), TIMEOUT);
         nodes.add(node);
         return node;
     }
@@ -85,11 +85,9 @@ abstract class TcpCase {
     }
 
     static void await(String what, BooleanSupplier holds) {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!holds.getAsBoolean()) {
-            assertThat(System.nanoTime())
-                    .as("not within %s: %s", PATIENCE, what)
-                    .isLessThan(deadline);
+            assertThat(System.nanoTime()).as("not within %s: %s", TIMEOUT, what).isLessThan(deadline);
             Thread.onSpinWait();
         }
     }

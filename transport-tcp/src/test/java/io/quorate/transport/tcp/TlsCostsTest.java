@@ -73,17 +73,17 @@ final class TlsCostsTest extends TcpCase {
         sender.awaitConnected(RECEIVER);
         List<ByteBuffer> frame = List.of(ByteBuffer.allocate(size));
 
-        long least = Long.MAX_VALUE; // The first round loads classes and fills the pools.
+        long min = Long.MAX_VALUE; // The first round loads classes and fills the pools.
         for (int round = 0; round < ROUNDS; round++) {
             long before = allocated();
             for (int i = 1; i <= FRAMES; i++) {
                 sender.transport().send(RECEIVER, frame);
                 receiver.awaitArrivals(round * FRAMES + i);
             }
-            least = Math.min(least, (allocated() - before) / FRAMES);
+            min = Math.min(min, (allocated() - before) / FRAMES);
         }
 
-        assertThat(least).isBetween((long) size, bound);
+        assertThat(min).isBetween((long) size, bound);
     }
 
     private TransportNode start(NodeId id, TlsCase certificates) throws IOException {

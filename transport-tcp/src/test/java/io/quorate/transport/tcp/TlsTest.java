@@ -126,7 +126,7 @@ final class TlsTest extends TcpCase {
         TlsCase others = new TlsCase(directory);
         assertThatThrownBy(() -> new TcpDialer()
                         .certified(others.administrator("anna"))
-                        .dial(node.hello().address(), PATIENCE))
+                        .dial(node.hello().address(), TIMEOUT))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("is not from a CA in ca.pem");
         TransportNode stranger = node(
@@ -155,12 +155,12 @@ final class TlsTest extends TcpCase {
                 .issue(Credentials.read(place).name(), end.minusSeconds(60), end)
                 .write(place);
         var dialer = new TcpDialer().certified(place);
-        try (Conversation open = dialer.dial(node.hello().address(), PATIENCE)) {
+        try (Conversation open = dialer.dial(node.hello().address(), TIMEOUT)) {
             await("the certificate has expired", () -> Instant.now().isAfter(end.plusSeconds(1)));
             open.say(ByteBuffer.allocate(1));
-            assertThatThrownBy(() -> open.hear(PATIENCE)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> open.hear(TIMEOUT)).isInstanceOf(IOException.class);
         }
-        assertThatThrownBy(() -> dialer.dial(node.hello().address(), PATIENCE))
+        assertThatThrownBy(() -> dialer.dial(node.hello().address(), TIMEOUT))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("refuses the certificate");
     }
@@ -176,7 +176,7 @@ final class TlsTest extends TcpCase {
         var credentials = Optional.of(new Credentials(new PemFiles(both, foreign.certificate(), foreign.key())));
         var address = new InetSocketAddress(node.host(), node.port());
         assertThatThrownBy(() ->
-                        TcpConversation.open(new LateSocket(), address, Handshake.Knock.VISIT, PATIENCE, credentials))
+                        TcpConversation.open(new LateSocket(), address, Handshake.Knock.VISIT, TIMEOUT, credentials))
                 .hasMessageContaining("refuses the certificate");
     }
 
@@ -214,18 +214,18 @@ final class TlsTest extends TcpCase {
         TransportNode node = certified(N1, false);
         String address = node.hello().address();
         try (Conversation anna =
-                new TcpDialer().certified(certificates.administrator("anna")).dial(address, PATIENCE)) {
+                new TcpDialer().certified(certificates.administrator("anna")).dial(address, TIMEOUT)) {
             assertThat(anna.host()).isEqualTo(node.hello());
         }
         assertThatThrownBy(
-                        () -> new TcpDialer().certified(certificates.node("n2")).dial(address, PATIENCE))
+                        () -> new TcpDialer().certified(certificates.node("n2")).dial(address, TIMEOUT))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("quorate://orders/admin/NAME, not for quorate://orders/node/n2");
-        assertThatThrownBy(() -> new TcpDialer(CredentialSource.none()).dial(address, PATIENCE))
+        assertThatThrownBy(() -> new TcpDialer(CredentialSource.none()).dial(address, TIMEOUT))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("--tls");
         Path foreign = certificates.certified(new CertifiedName("billing", CertifiedName.Role.ADMIN, "ben"));
-        assertThatThrownBy(() -> new TcpDialer().certified(foreign).dial(address, PATIENCE))
+        assertThatThrownBy(() -> new TcpDialer().certified(foreign).dial(address, TIMEOUT))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("not for its cluster");
         assertThat(guests.administrators).containsExactly(Optional.of("anna"));
@@ -238,12 +238,12 @@ final class TlsTest extends TcpCase {
         var robot = new TcpDialer().certified(certificates.administrator("robot"));
         List<Conversation> open = new ArrayList<>();
         for (int i = 0; i < Visitors.MAX_PER_ADMINISTRATOR; i++) {
-            open.add(robot.dial(address, PATIENCE));
+            open.add(robot.dial(address, TIMEOUT));
         }
-        assertThatThrownBy(() -> robot.dial(address, PATIENCE))
+        assertThatThrownBy(() -> robot.dial(address, TIMEOUT))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("robot has 4 connections already");
-        open.add(new TcpDialer().certified(certificates.administrator("anna")).dial(address, PATIENCE));
+        open.add(new TcpDialer().certified(certificates.administrator("anna")).dial(address, TIMEOUT));
         open.forEach(Conversation::close);
     }
 
@@ -256,7 +256,7 @@ final class TlsTest extends TcpCase {
         TransportNode old = start(N2, new Settings());
         assertThatThrownBy(() -> new TcpDialer()
                         .certified(certificates.administrator("anna"))
-                        .dial(old.hello().address(), PATIENCE))
+                        .dial(old.hello().address(), TIMEOUT))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("perhaps it runs without TLS");
         old.dial(node);
@@ -339,7 +339,7 @@ final class TlsTest extends TcpCase {
         Credentials foreign = Credentials.read(certificates.certified(CertifiedName.node("billing", N2)));
         try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + server.getLocalPort();
-            FutureTask<Conversation> visit = new FutureTask<>(() -> anna.dial(address, PATIENCE));
+            FutureTask<Conversation> visit = new FutureTask<>(() -> anna.dial(address, TIMEOUT));
             new Thread(visit, "anna").start();
             try (RawSocket impostor = accept(server, foreign)) {
                 impostor.welcome(RawSocket.hello("billing", "n2", 1));

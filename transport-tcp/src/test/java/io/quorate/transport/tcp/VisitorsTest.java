@@ -58,7 +58,7 @@ class VisitorsTest extends TcpCase {
     }
 
     private static Conversation visit(TransportNode host) throws IOException {
-        return new TcpDialer(CredentialSource.none()).dial(host.hello().address(), PATIENCE);
+        return new TcpDialer(CredentialSource.none()).dial(host.hello().address(), TIMEOUT);
     }
 
     @Test
@@ -122,7 +122,7 @@ class VisitorsTest extends TcpCase {
         try (Conversation visitor = visit(host)) {
             assertThatThrownBy(() -> {
                         visitor.say(ByteBuffer.allocate(Reception.MAX_REQUEST_BYTES + 1));
-                        visitor.hear(PATIENCE);
+                        visitor.hear(TIMEOUT);
                     })
                     .isInstanceOf(IOException.class);
         }
@@ -142,7 +142,7 @@ class VisitorsTest extends TcpCase {
             assertThat(waiting.hear(Duration.ofMillis(3_000))).isEmpty();
             await("the dead one is gone", () -> echo.left.get() == 1);
             waiting.say(ByteBuffer.wrap(new byte[] {7}));
-            assertThat(waiting.hear(PATIENCE)).contains(ByteBuffer.wrap(new byte[] {7}));
+            assertThat(waiting.hear(TIMEOUT)).contains(ByteBuffer.wrap(new byte[] {7}));
         }
     }
 
@@ -170,7 +170,7 @@ class VisitorsTest extends TcpCase {
                     .isNotInstanceOf(RefusedException.class)
                     .hasMessageContaining("does not introduce itself");
         }
-        assertThatThrownBy(() -> new TcpDialer(CredentialSource.none()).dial("nowhere", PATIENCE))
+        assertThatThrownBy(() -> new TcpDialer(CredentialSource.none()).dial("nowhere", TIMEOUT))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("is not host:port");
     }

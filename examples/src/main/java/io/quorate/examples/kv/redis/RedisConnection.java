@@ -49,7 +49,7 @@ final class RedisConnection extends SimpleChannelInboundHandler<Request> {
     /** A closing connection discards input until the client pauses for this long. */
     private static final int PAUSE_SECONDS = 1;
 
-    private static final int MOST_LINGER_SECONDS = 30;
+    private static final int MAX_LINGER_SECONDS = 30;
 
     private static final class Slot {
         final Call call;
@@ -260,7 +260,7 @@ final class RedisConnection extends SimpleChannelInboundHandler<Request> {
             Runnable close = () -> {
                 var unusedClose = channel.close();
             };
-            Future<?> limit = channel.eventLoop().schedule(close, MOST_LINGER_SECONDS, TimeUnit.SECONDS);
+            Future<?> limit = channel.eventLoop().schedule(close, MAX_LINGER_SECONDS, TimeUnit.SECONDS);
             channel.closeFuture().addListener(closed -> limit.cancel(false));
         }
     }

@@ -131,9 +131,9 @@ final class RequestDecoder extends ByteToMessageDecoder {
         }
     }
 
-    private static int number(String line, int least, int most, String error) {
+    private static int number(String line, int min, int max, String error) {
         int number = hasNumber(line) ? Integer.parseInt(line, 1, line.length(), 10) : Integer.MIN_VALUE;
-        if (number < least || number > most) {
+        if (number < min || number > max) {
             throw new ProtocolException(error);
         }
         return number;

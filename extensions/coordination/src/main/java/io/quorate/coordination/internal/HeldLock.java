@@ -18,11 +18,11 @@ public record HeldLock(String name, boolean isCut, UUID request, long number, lo
     /** After lost history, a fencing number is the index of its grant plus the date in milliseconds times this factor. */
     private static final long DATE_FACTOR = 1_000_000;
     /** No log is this long, so a greater number contains a date. */
-    private static final long LEAST_DATED = 1L << 50;
+    private static final long MIN_DATED = 1L << 50;
 
     /** True if a number is of this grant. The state keeps only the index of a grant, so {@link #number} has a later date. */
     boolean hasNumber(long other) {
-        return other == number || (other >= LEAST_DATED && other < number && (number - other) % DATE_FACTOR == 0);
+        return other == number || (other >= MIN_DATED && other < number && (number - other) % DATE_FACTOR == 0);
     }
 
     /** Returns an IPv4 address of the holder's machine, if the holder has told one. */

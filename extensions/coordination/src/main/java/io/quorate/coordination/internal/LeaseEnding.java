@@ -9,13 +9,13 @@ import java.util.Optional;
  */
 public final class LeaseEnding {
     /** The silence after which a holder counts as dead. */
-    public static final long SILENCE_MILLIS = RequestIds.MOST_SILENT_MILLIS * 5 / 2;
+    public static final long SILENCE_MILLIS = RequestIds.MAX_SILENT_MILLIS * 5 / 2;
 
     private static final long PAUSE_MILLIS = 500;
     /** A longer time between two answers interrupts the watch. */
-    private static final long MOST_GAP_MILLIS = 3_000;
+    private static final long MAX_GAP_MILLIS = 3_000;
 
-    private static final long MOST_MILLIS = 120_000;
+    private static final long MAX_MILLIS = 120_000;
 
     /** The clock of the operator's process. */
     public interface Clock {
@@ -94,7 +94,7 @@ public final class LeaseEnding {
         long begin = clock.millis();
         long steadySince = begin;
         long lastAnswer = begin;
-        while (clock.millis() - begin < MOST_MILLIS) {
+        while (clock.millis() - begin < MAX_MILLIS) {
             clock.pause(PAUSE_MILLIS);
             try {
                 Optional<Result> change = change(first, look());
@@ -109,7 +109,7 @@ public final class LeaseEnding {
                 continue;
             }
             long now = clock.millis();
-            steadySince = now - lastAnswer > MOST_GAP_MILLIS ? now : steadySince;
+            steadySince = now - lastAnswer > MAX_GAP_MILLIS ? now : steadySince;
             lastAnswer = now;
             if (now - steadySince >= SILENCE_MILLIS) {
                 return end(first);

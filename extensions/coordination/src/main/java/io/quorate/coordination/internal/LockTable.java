@@ -50,10 +50,10 @@ public abstract class LockTable {
      *
      * @param from the least name
      * @param skipped the number of locks to leave out at the beginning
-     * @param most the greatest number of locks; the node may return fewer
+     * @param max the greatest number of locks; the node may return fewer
      * @return empty only if there are no further locks
      */
-    protected abstract List<HeldLock> page(String from, int skipped, int most);
+    protected abstract List<HeldLock> page(String from, int skipped, int max);
 
     /** Removes a request from the queue of a lock, if it is still there. */
     protected abstract void withdraw(String name, UUID request);
@@ -71,8 +71,8 @@ public abstract class LockTable {
     }
 
     /** Lists the first locks whose names have a prefix. Each page has its own moment. */
-    public List<HeldLock> list(String prefix, int most) {
-        List<HeldLock> locks = read(prefix, most);
+    public List<HeldLock> list(String prefix, int max) {
+        List<HeldLock> locks = read(prefix, max);
         if (locks.stream().allMatch(lock -> lock.number() > 0)) {
             return locks;
         }
@@ -81,16 +81,16 @@ public abstract class LockTable {
         } catch (Failure e) {
             return locks; // A client that may only read still sees the holders.
         }
-        return read(prefix, most);
+        return read(prefix, max);
     }
 
-    private List<HeldLock> read(String prefix, int most) {
+    private List<HeldLock> read(String prefix, int max) {
         List<HeldLock> locks = new ArrayList<>();
-        List<HeldLock> page = page(prefix, 0, most);
+        List<HeldLock> page = page(prefix, 0, max);
         while (!page.isEmpty()) {
             page.stream().filter(lock -> lock.name().startsWith(prefix)).forEach(locks::add);
             HeldLock last = page.get(page.size() - 1);
-            if (locks.size() >= most || !last.name().startsWith(prefix)) {
+            if (locks.size() >= max || !last.name().startsWith(prefix)) {
                 break;
             }
             // Cut names can be equal, so only their number tells where to continue.
@@ -98,8 +98,8 @@ public abstract class LockTable {
                     .filter(lock -> lock.name().equals(last.name()))
                     .count();
             page = last.isCut()
-                    ? page(last.name(), (int) seen, most - locks.size())
-                    : page(last.name() + '\0', 0, most - locks.size());
+                    ? page(last.name(), (int) seen, max - locks.size())
+                    : page(last.name() + '\0', 0, max - locks.size());
         }
         return locks;
     }

@@ -23,12 +23,12 @@ import java.util.stream.IntStream;
  * lower half   0   1   22 bits process id, or 0     40 bits counter, from a random start
  * </pre>
  *
- * <p>The bits {@code 0 1} also promise that the holder renews at least every {@link #MOST_SILENT_MILLIS}. Stored
+ * <p>The bits {@code 0 1} also promise that the holder renews at least every {@link #MAX_SILENT_MILLIS}. Stored
  * requests from before release 0.3.0 have {@code 0 0} there, and the locks of ShedLock begin with {@code 1}.
  */
 public final class RequestIds {
     /** A holder renews at least so often, however long its lease is. An operator can then tell that it is alive. */
-    public static final long MOST_SILENT_MILLIS = 10_000;
+    public static final long MAX_SILENT_MILLIS = 10_000;
 
     private static final int COUNTER_BITS = 40;
     private static final long COUNTER_MASK = (1L << COUNTER_BITS) - 1;

@@ -12,7 +12,7 @@ final class Ranges {
     /** The end of a range that reaches beyond all keys. It is compared by identity. */
     static final byte[] END = new byte[0];
 
-    static final long MOST_BYTES = 2 << 20;
+    static final long MAX_BYTES = 2 << 20;
     private static final int OVERHEAD_BYTES = 160;
 
     private final NavigableMap<byte[], Range> byStart = new TreeMap<>(Arrays::compareUnsigned);
@@ -69,13 +69,13 @@ final class Ranges {
                     isBefore(merged.end, other.end) ? other.end : merged.end);
         }
         // A scan needs two ranges at once. If they displaced each other, it would never end.
-        if (merged.bytes() > MOST_BYTES / 2) {
+        if (merged.bytes() > MAX_BYTES / 2) {
             return false;
         }
         byStart.put(merged.start, merged);
         byUse.add(merged);
         bytes += merged.bytes();
-        while (bytes > MOST_BYTES) {
+        while (bytes > MAX_BYTES) {
             remove(byUse.iterator().next());
         }
         return true;

@@ -107,7 +107,7 @@ class GapsTest {
     @Test
     void fullRangesForgetTheLeastRecentlyUsedOnes() {
         Ranges ranges = new Ranges();
-        int count = (int) (Ranges.MOST_BYTES / 1_000);
+        int count = (int) (Ranges.MAX_BYTES / 1_000);
         for (int i = 0; i < count; i++) {
             assertThat(ranges.add(key(0, i), Arrays.copyOf(key(0, i), 1_000))).isTrue();
             assertThat(ranges.around(key(0, 0))).isNotNull();
@@ -118,7 +118,7 @@ class GapsTest {
 
     @Test
     void aScanPassesRunsBetweenKeysThatAreTooLongForGaps() throws IOException {
-        byte[] middle = Arrays.copyOf(key(1, 0), (int) Ranges.MOST_BYTES * 3 / 4);
+        byte[] middle = Arrays.copyOf(key(1, 0), (int) Ranges.MAX_BYTES * 3 / 4);
         change(0, 0, JOBS, null);
         put(middle.clone(), new byte[0]);
         change(2, 0, JOBS, null);
@@ -231,12 +231,12 @@ class GapsTest {
                 key(random.nextInt(QUEUES + 1), random.nextInt(JOBS)), lengths[random.nextInt(lengths.length)]);
     }
 
-    private static void assertScan(KeyValues state, NavigableMap<byte[], byte[]> expected, byte[] from, int most) {
+    private static void assertScan(KeyValues state, NavigableMap<byte[], byte[]> expected, byte[] from, int max) {
         List<List<ByteBuffer>> found = new ArrayList<>();
-        state.scan(from, (key, value) -> found.add(entry(key, value)) && found.size() < most);
+        state.scan(from, (key, value) -> found.add(entry(key, value)) && found.size() < max);
         assertThat(found)
                 .isEqualTo(expected.tailMap(from).entrySet().stream()
-                        .limit(most)
+                        .limit(max)
                         .map(entry -> entry(entry.getKey(), entry.getValue()))
                         .toList());
     }

@@ -33,9 +33,9 @@ class LimitsTest {
     Path directory;
 
     private Database database;
-    private long mostBuffers;
-    private long mostCache;
-    private long mostFiles;
+    private long maxBuffers;
+    private long maxCache;
+    private long maxFiles;
     private long exported;
     private long largestWrite;
 
@@ -57,8 +57,8 @@ class LimitsTest {
         Import.run(new SequenceInputStream(new Chunks(256)), database);
         export();
         assertThat(exported).isGreaterThan(256 * MIB);
-        assertThat(mostBuffers).isBetween(8 * MIB, 64 * MIB);
-        assertThat(mostCache).as("the cache, which is for commands").isLessThan(16 * MIB);
+        assertThat(maxBuffers).isBetween(8 * MIB, 64 * MIB);
+        assertThat(maxCache).as("the cache, which is for commands").isLessThan(16 * MIB);
         assertThat(largestWrite).as("the heap of an export").isLessThan(MIB);
     }
 
@@ -73,7 +73,7 @@ class LimitsTest {
         }
         assertThat(LiveLog.list(directory, "sst")).hasSizeGreaterThan(800);
         export();
-        assertThat(mostFiles).isBetween(256L, 512L);
+        assertThat(maxFiles).isBetween(256L, 512L);
     }
 
     private static byte[] key(int number) {
@@ -101,11 +101,10 @@ class LimitsTest {
     private void count() throws IOException {
         Path real = directory.toRealPath();
         try (Stream<Path> open = Files.list(Path.of("/proc/self/fd"))) {
-            mostFiles = Math.max(
-                    mostFiles, open.filter(link -> pointsInto(link, real)).count());
-            mostBuffers =
-                    Math.max(mostBuffers, database.rocks.getAggregatedLongProperty("rocksdb.size-all-mem-tables"));
-            mostCache = Math.max(mostCache, database.rocks.getLongProperty("rocksdb.block-cache-usage"));
+            maxFiles = Math.max(
+                    maxFiles, open.filter(link -> pointsInto(link, real)).count());
+            maxBuffers = Math.max(maxBuffers, database.rocks.getAggregatedLongProperty("rocksdb.size-all-mem-tables"));
+            maxCache = Math.max(maxCache, database.rocks.getLongProperty("rocksdb.block-cache-usage"));
         } catch (RocksDBException e) {
             throw new IOException(e);
         }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 final class Decimals {
     private static final String SUFFIX = " exact";
     private static final MathContext OF_REAL = new MathContext(15);
-    private static final int MOST_DIGITS_OF_REAL = 17;
+    private static final int MAX_DIGITS_OF_REAL = 17;
     private static final BigDecimal SMALLEST = new BigDecimal("1E-300");
     private static final BigDecimal TOO_LARGE = new BigDecimal("1E+15");
 
@@ -60,7 +60,7 @@ final class Decimals {
 
     /** A column of the type {@code TEXT} turns the result of such arithmetic into text. */
     private static boolean isPrintedReal(BigDecimal number, String text) {
-        return text.contains(".") && number.precision() <= MOST_DIGITS_OF_REAL && !hasFewDigits(number);
+        return text.contains(".") && number.precision() <= MAX_DIGITS_OF_REAL && !hasFewDigits(number);
     }
 
     private static BigDecimal fromReal(double real) {

@@ -6,7 +6,7 @@ import org.sqlite.core.Codes;
 
 /**
  * Builds indexes again, also a unique one whose rows have the same key twice. SQLite admits such rows if their keys change
- * after its check: see {@link FragileIndex}, and the new columns in {@link Upkeep}.
+ * after its check: see {@link FragileIndex}, and the new columns in {@link Maintenance}.
  */
 final class Indexes {
     /** The application cannot use this name. */

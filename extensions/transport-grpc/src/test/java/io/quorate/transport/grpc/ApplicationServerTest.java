@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 @Timeout(30)
 final class ApplicationServerTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final InetSocketAddress place = new InetSocketAddress("127.0.0.1", FreePorts.next());
     private final String address = "127.0.0.1:" + place.getPort();
@@ -179,13 +179,13 @@ final class ApplicationServerTest {
         start(builder.maxInboundMessageSize(16 << 10));
         Hello hello = new Hello(
                 "shop", NodeId.of("n1"), UUID.randomUUID(), new Hello.Start(1, 1, 1), address, List.of("raft"));
-        TransportNode node = new TransportNode(hello, new StreamTransport(streams), PATIENCE);
+        TransportNode node = new TransportNode(hello, new StreamTransport(streams), TIMEOUT);
         node.transport().receive(new Echo());
         open.push(node.start()::close);
         try (Dialer.Conversation visit =
-                new GrpcDialer(CredentialSource.none()).forClients().dial(address, PATIENCE)) {
+                new GrpcDialer(CredentialSource.none()).forClients().dial(address, TIMEOUT)) {
             visit.say(ByteBuffer.allocate(20_000));
-            assertThatThrownBy(() -> visit.hear(PATIENCE)).hasMessageContaining("maxInboundMessageSize");
+            assertThatThrownBy(() -> visit.hear(TIMEOUT)).hasMessageContaining("maxInboundMessageSize");
         }
     }
 
@@ -232,7 +232,7 @@ final class ApplicationServerTest {
             call.close(code.toStatus().withDescription("not today"), new Metadata());
             return false;
         })));
-        assertThatThrownBy(() -> new GrpcDialer(CredentialSource.none()).dial(address, PATIENCE))
+        assertThatThrownBy(() -> new GrpcDialer(CredentialSource.none()).dial(address, TIMEOUT))
                 .hasMessageContainingAll(code.name(), "not today", advice)
                 .hasMessageNotContaining("TLS");
     }

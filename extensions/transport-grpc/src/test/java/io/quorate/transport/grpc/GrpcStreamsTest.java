@@ -49,7 +49,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Certificates and groups, which the contract does not cover. */
 @Tag("slow")
 final class GrpcStreamsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @TempDir
     Path directory;
@@ -119,7 +119,7 @@ final class GrpcStreamsTest {
         String cluster = ConnectMethod.group(at).map("shop/"::concat).orElse("shop");
         Hello hello =
                 new Hello(cluster, NodeId.of(name), UUID.randomUUID(), new Hello.Start(1, 1, 1), at, List.of("raft"));
-        TransportNode node = new TransportNode(hello, new StreamTransport(streams), PATIENCE);
+        TransportNode node = new TransportNode(hello, new StreamTransport(streams), TIMEOUT);
         nodes.add(node);
         node.transport().receive(new Names());
         return node.start();
@@ -130,14 +130,14 @@ final class GrpcStreamsTest {
     }
 
     private static String names(Dialer dialer, String at) throws IOException {
-        try (Dialer.Conversation visit = dialer.dial(at, PATIENCE)) {
+        try (Dialer.Conversation visit = dialer.dial(at, TIMEOUT)) {
             return names(visit);
         }
     }
 
     private static String names(Dialer.Conversation visit) throws IOException {
         visit.say(ByteBuffer.allocate(1));
-        return StandardCharsets.UTF_8.decode(visit.hear(PATIENCE).orElseThrow()).toString();
+        return StandardCharsets.UTF_8.decode(visit.hear(TIMEOUT).orElseThrow()).toString();
     }
 
     private void assertRefused(Dialer dialer, String reason) {
@@ -173,12 +173,12 @@ final class GrpcStreamsTest {
         CountDownLatch attempts = new CountDownLatch(2);
         TransportNode impostor = start("n2", FreePorts.address(), new Unchecked(wrong, attempts));
         impostor.dial(honest);
-        assertThat(attempts.await(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        assertThat(attempts.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                 .as("the first attempt has ended")
                 .isTrue();
         assertThat(impostor.events()).isEmpty();
         assertThat(honest.transport().probe(impostor.hello().address()))
-                .failsWithin(PATIENCE)
+                .failsWithin(TIMEOUT)
                 .withThrowableThat()
                 .withCauseInstanceOf(IOException.class);
     }
@@ -222,10 +222,10 @@ final class GrpcStreamsTest {
     void aNewAuthorityEndsOldConnectionsAndServesNewOnes() throws IOException {
         TransportNode node = start("n1", address, streams(Role.NODE, "n1"));
         Dialer anna = dialer(Role.ADMIN, "anna");
-        try (Dialer.Conversation visit = anna.dial(address, PATIENCE)) {
+        try (Dialer.Conversation visit = anna.dial(address, TIMEOUT)) {
             authority = newAuthority();
             Path renewed = issue(CertifiedName.node("shop", node.id()), Duration.ofDays(2));
-            assertThatThrownBy(() -> visit.hear(PATIENCE)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> visit.hear(TIMEOUT)).isInstanceOf(IOException.class);
             assertThat(node.transport().certifiedUntil())
                     .contains(Credentials.read(renewed).until());
         }
@@ -288,7 +288,7 @@ final class GrpcStreamsTest {
     void aVisitEndsWithItsCertificate() throws IOException {
         start("n1", address, streams(Role.NODE, "n1"));
         Path brief = issue(new CertifiedName("shop", Role.ADMIN, "anna"), Duration.ofSeconds(8));
-        try (Dialer.Conversation visit = new GrpcDialer().certified(brief).dial(address, PATIENCE)) {
+        try (Dialer.Conversation visit = new GrpcDialer().certified(brief).dial(address, TIMEOUT)) {
             assertThat(visit.hear(Duration.ofSeconds(8))).isEmpty();
             assertThatThrownBy(() -> names(visit)).isInstanceOf(IOException.class);
         }

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The calls of an application whose pool is full or shut down. The test runs the tasks that the pool accepts. */
 @Timeout(60)
 final class RejectingPoolTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final BlockingQueue<Runnable> accepted = new LinkedBlockingQueue<>();
     private final Semaphore rejections = new Semaphore(0);
@@ -116,8 +116,8 @@ final class RejectingPoolTest {
         call.sendMessage(new byte[1]);
         call.halfClose();
 
-        assertThat(end).succeedsWithin(PATIENCE).isEqualTo(Status.Code.INTERNAL);
-        assertThat(server.shutdown().awaitTermination(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        assertThat(end).succeedsWithin(TIMEOUT).isEqualTo(Status.Code.INTERNAL);
+        assertThat(server.shutdown().awaitTermination(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
     }
 
@@ -130,8 +130,8 @@ final class RejectingPoolTest {
         call.sendMessage(new byte[1]);
         call.halfClose();
 
-        assertThat(end).succeedsWithin(PATIENCE).isEqualTo(Status.Code.INTERNAL);
-        assertThat(server.shutdown().awaitTermination(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        assertThat(end).succeedsWithin(TIMEOUT).isEqualTo(Status.Code.INTERNAL);
+        assertThat(server.shutdown().awaitTermination(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
                 .isTrue();
         accepted.forEach(Runnable::run);
         assertThat(handled).hasValue(0);
@@ -141,7 +141,7 @@ final class RejectingPoolTest {
     private void awaitEarlierFrames() {
         CompletableFuture<Status.Code> code = new CompletableFuture<>();
         call(ConnectMethod.DESCRIPTOR, code);
-        assertThat(code).succeedsWithin(PATIENCE).isEqualTo(Status.Code.UNIMPLEMENTED);
+        assertThat(code).succeedsWithin(TIMEOUT).isEqualTo(Status.Code.UNIMPLEMENTED);
     }
 
     enum Input {
@@ -171,7 +171,7 @@ final class RejectingPoolTest {
             case HALF_CLOSE -> call.halfClose();
         }
 
-        assertThat(end).succeedsWithin(PATIENCE).isEqualTo(Status.Code.INTERNAL);
-        assertThat(listenerThread).succeedsWithin(PATIENCE).asString().startsWith("grpc-default-executor");
+        assertThat(end).succeedsWithin(TIMEOUT).isEqualTo(Status.Code.INTERNAL);
+        assertThat(listenerThread).succeedsWithin(TIMEOUT).asString().startsWith("grpc-default-executor");
     }
 }

@@ -29,7 +29,7 @@ final class DayResult {
     final long moves;
 
     /** The most moves of one client, including knocks that no move has followed. */
-    final long mostSearches;
+    final long maxSearches;
 
     final Counts leaderChanges = new Counts();
     final Counts earlyElections = new Counts();
@@ -51,7 +51,7 @@ final class DayResult {
             return counts.getOrDefault(key, 0);
         }
 
-        int most() {
+        int max() {
             return counts.values().stream().reduce(0, Math::max);
         }
 
@@ -61,7 +61,7 @@ final class DayResult {
 
         @Override
         public String toString() {
-            return sum() + " (most " + most() + ")";
+            return sum() + " (most " + max() + ")";
         }
     }
 
@@ -71,7 +71,7 @@ final class DayResult {
         failed = Long.parseLong(end.group(2));
         lostLeases = Long.parseLong(end.group(3));
         slowestMillis = Long.parseLong(end.group(4));
-        mostSearches = Long.parseLong(end.group(5));
+        maxSearches = Long.parseLong(end.group(5));
         moves = find(MOVE, loadLog).count();
         find(REPLICA + NodeProgram.STALLED, nodeLogs).forEach(line -> stalls.add(line.group(2), 1));
         find(REPLICA + NodeProgram.LEADS, nodeLogs).forEach(line -> leaderChanges.add(line.group(2), 1));
@@ -85,7 +85,7 @@ final class DayResult {
         find(REPLICA + EARLY, nodeLogs)
                 .forEach(line -> voters.computeIfAbsent(List.of(line.group(2), line.group(3)), key -> new Counts())
                         .add(line.group(1), 1));
-        voters.forEach((groupAndSuspect, lines) -> earlyElections.add(groupAndSuspect.get(0), lines.most()));
+        voters.forEach((groupAndSuspect, lines) -> earlyElections.add(groupAndSuspect.get(0), lines.max()));
     }
 
     static boolean hasEnded(String loadLog) {
@@ -131,7 +131,7 @@ final class DayResult {
                 leaderChanges,
                 earlyElections,
                 moves,
-                mostSearches,
+                maxSearches,
                 stalls);
     }
 }

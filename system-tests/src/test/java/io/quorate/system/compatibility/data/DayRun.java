@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 /** Runs a {@link HardDay} on one build, with three nodes and one process for the load. */
 final class DayRun implements AutoCloseable {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     /** Names no election timeout, because even the default value would switch the early elections off. */
     private static final String SETTINGS = """
@@ -73,7 +73,7 @@ final class DayRun implements AutoCloseable {
         }
         try (Child load = startLoad(seconds)) {
             // Before a replica runs, the shortage would only lengthen the test.
-            awaitUntil(load, PATIENCE, () -> nodeLogs().contains(NodeProgram.STARTED));
+            awaitUntil(load, TIMEOUT, () -> nodeLogs().contains(NodeProgram.STARTED));
             Path log = directory.resolve("shortage.log");
             CpuShortage shortage = day == HardDay.IMPORT ? CpuShortage.quota(nodes, log) : CpuShortage.busyCores(log);
             try (shortage) {
@@ -83,10 +83,10 @@ final class DayRun implements AutoCloseable {
     }
 
     private DayResult measure(Child load, int seconds) throws IOException {
-        awaitUntil(load, PATIENCE, () -> DayResult.joinedReplicas(nodeLogs()) == NODES.size() * day.groups);
+        awaitUntil(load, TIMEOUT, () -> DayResult.joinedReplicas(nodeLogs()) == NODES.size() * day.groups);
         load.tell(
                 IntStream.rangeClosed(1, day.groups).mapToObj(this::seeds).collect(Collectors.joining(";", "", "\n")));
-        awaitUntil(load, PATIENCE.plusSeconds(seconds), () -> DayResult.hasEnded(load.output()));
+        awaitUntil(load, TIMEOUT.plusSeconds(seconds), () -> DayResult.hasEnded(load.output()));
         // The end of a node begins an early election, so the logs are read while all nodes run.
         return new DayResult(nodeLogs(), load.output());
     }

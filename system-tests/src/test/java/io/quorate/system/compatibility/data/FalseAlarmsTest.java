@@ -61,7 +61,7 @@ class FalseAlarmsTest {
     private static final String RELEASE_COMMIT = "924d4a83";
     private static final int SECONDS = Integer.getInteger("alarms.seconds", 25);
     private static final Duration MEMORY = Duration.ofMinutes(10);
-    private static final int MOST_KNOCKS = 2;
+    private static final int MAX_KNOCKS = 2;
     private static final long HALF_DEADLINE_MILLIS = 2_500;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -109,10 +109,10 @@ class FalseAlarmsTest {
 
     private void judge(HardDay day, DayResult present, Optional<DayResult> control, long periods) {
         String logs = ", with the logs in " + directory;
-        long allowedMoves = MOST_KNOCKS * periods
-                + present.stalls.most()
-                + present.leaderChanges.most()
-                + control.map(result -> result.mostSearches).orElse(0L);
+        long allowedMoves = MAX_KNOCKS * periods
+                + present.stalls.max()
+                + present.leaderChanges.max()
+                + control.map(result -> result.maxSearches).orElse(0L);
         boolean hasActed = present.earlyElections.sum() + present.moves > 0;
         boolean isExcused = present.hasOrdinaryTrouble()
                 || control.filter(FalseAlarmsTest::hasStruggled).isPresent();
@@ -122,7 +122,7 @@ class FalseAlarmsTest {
                         .as("the early elections of one group" + logs)
                         .isLessThanOrEqualTo(periods + present.stalls.of(group));
             }
-            softly.assertThat(present.mostSearches)
+            softly.assertThat(present.maxSearches)
                     .as("the moves and knocks of one client" + logs)
                     .isLessThanOrEqualTo(allowedMoves);
             // A client that moves too often to be served at all shows only in the total.

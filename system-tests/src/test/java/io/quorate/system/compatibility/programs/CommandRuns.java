@@ -18,7 +18,7 @@ import org.awaitility.Awaitility;
 
 /** Runs commands with {@code --json} in this process, and lists their exit codes and the fields that they print. */
 final class CommandRuns {
-    static final Duration PATIENCE = Duration.ofSeconds(90);
+    static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /** The exit code and the output of one command. */
     record Run(int exit, String output) {
@@ -64,7 +64,7 @@ final class CommandRuns {
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollDelay(Duration.ZERO)
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(() -> execute(words), reached);
         items.add("exit " + title + ": " + run.exit() + " " + run.result().get("result"));
         if (run.result().has("health")) {

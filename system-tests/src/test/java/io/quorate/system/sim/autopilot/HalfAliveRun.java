@@ -207,22 +207,21 @@ final class HalfAliveRun {
 
     private void proveMetric() {
         Configuration present = fleet.latest();
-        int least = oracle.ofNodes(present.voters(), cluster.nowMillis());
+        int min = oracle.ofNodes(present.voters(), cluster.nowMillis());
         if (nodes.freezeLoops()) {
-            runUntil(
-                    () -> claims().values().stream().allMatch(claim -> claim == least), ToleranceOracle.NOTICED_MILLIS);
+            runUntil(() -> claims().values().stream().allMatch(claim -> claim == min), ToleranceOracle.NOTICED_MILLIS);
         }
         // Two nodes that have moved meet only after the change. Each then probes the other's old address for 3 s, and
         // rightly omits it.
-        if (claims().values().stream().anyMatch(claim -> claim < least)) {
-            runUntil(() -> claims().values().stream().allMatch(claim -> claim >= least), 5_000);
+        if (claims().values().stream().anyMatch(claim -> claim < min)) {
+            runUntil(() -> claims().values().stream().allMatch(claim -> claim >= min), 5_000);
         }
         Map<String, Integer> claims = claims();
-        if (claims.values().stream().anyMatch(claim -> claim < least)) {
-            throw failure("the metric is " + claims + ", although " + least + " voters may fail");
+        if (claims.values().stream().anyMatch(claim -> claim < min)) {
+            throw failure("the metric is " + claims + ", although " + min + " voters may fail");
         }
-        int most = claims.values().stream().max(Integer::compare).orElse(0);
-        List<SimNode> stopped = random.some(nodes.usable(present.voters()), most);
+        int max = claims.values().stream().max(Integer::compare).orElse(0);
+        List<SimNode> stopped = random.some(nodes.usable(present.voters()), max);
         fleet.machines.stop(stopped);
         nodes.tell("the metric is " + claims + ", so " + SimMachines.places(stopped) + " stop");
         List<Operation> asked = new ArrayList<>();

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HalfAliveSeedsTest {
     private static final int SEEDS = Level.seeds(3, 20, 300);
     private static final long FROM = Long.getLong("quorate.seed", 1);
-    private static final int MOST_STORIES = 20;
+    private static final int MAX_STORIES = 20;
 
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
@@ -43,7 +43,7 @@ class HalfAliveSeedsTest {
         List<String> findings = results.stream().filter(text -> !text.isEmpty()).toList();
         assertThat(findings.size())
                 .as(() -> "failed seeds of " + protocol + "\n"
-                        + findings.stream().limit(MOST_STORIES).collect(Collectors.joining("\n")) + "\n")
+                        + findings.stream().limit(MAX_STORIES).collect(Collectors.joining("\n")) + "\n")
                 .isZero();
     }
 }

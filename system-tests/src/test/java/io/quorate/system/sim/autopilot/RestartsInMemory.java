@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 final class RestartsInMemory {
     private static final int VOTERS = 3;
     private static final long STEP_MILLIS = 50;
-    private static final long PATIENCE_MILLIS = 60_000;
+    private static final long TIMEOUT_MILLIS = 60_000;
 
     private final Randomness random;
     private final SimWorld world;
@@ -145,7 +145,7 @@ final class RestartsInMemory {
 
     private void awaitService() {
         BooleanSupplier allServe = () -> fleet.machines.all().stream().allMatch(Fleet::serves);
-        for (long end = cluster.nowMillis() + PATIENCE_MILLIS; !allServe.getAsBoolean(); runFor(STEP_MILLIS)) {
+        for (long end = cluster.nowMillis() + TIMEOUT_MILLIS; !allServe.getAsBoolean(); runFor(STEP_MILLIS)) {
             if (cluster.nowMillis() > end) {
                 throw new SimFailure("the nodes do not serve again", null);
             }

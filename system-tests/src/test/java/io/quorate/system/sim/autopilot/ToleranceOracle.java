@@ -19,14 +19,14 @@ final class ToleranceOracle {
 
     private final HalfAliveNodes nodes;
     private List<Member> voters;
-    private int mostVoters;
+    private int maxVoters;
     /** The number of votes that wiped nodes need not get back while enough voters are left. */
     private int excused;
 
     ToleranceOracle(HalfAliveNodes nodes) {
         this.nodes = nodes;
         voters = nodes.fleet.latest().voters();
-        mostVoters = voters.size();
+        maxVoters = voters.size();
     }
 
     /** Notes that the replacement of some wiped nodes may be interrupted. */
@@ -78,14 +78,14 @@ final class ToleranceOracle {
         }
         Optional<String> fault = faultOfNumber(voters, next.voters()).or(() -> faultOfChoice(voters, next.voters()));
         voters = next.voters();
-        mostVoters = Math.max(mostVoters, voters.size());
+        maxVoters = Math.max(maxVoters, voters.size());
         return fault;
     }
 
     /** True if a step only gives a wiped node the vote that its old directory has had. */
     private boolean returnsVote(List<Member> before, List<Member> after) {
         return after.size() == before.size() + 1
-                && after.size() <= mostVoters
+                && after.size() <= maxVoters
                 && without(after, before).stream().allMatch(nodes::isSuccessor);
     }
 
@@ -93,7 +93,7 @@ final class ToleranceOracle {
         int growth = after.size() - before.size();
         if (-growth > without(before, after).stream().filter(nodes::isWiped).count()) {
             return Optional.of("a step has reduced the voters");
-        } else if (after.size() > Math.max(mostVoters, nodes.wanted)) {
+        } else if (after.size() > Math.max(maxVoters, nodes.wanted)) {
             return Optional.of("a step has made more voters than the setting");
         } else if (growth > 0 && after.size() % 2 == 0 && !returnsVote(before, after)) {
             return Optional.of("a step has made an even number of voters, which needs a larger quorum for nothing");
@@ -147,7 +147,7 @@ final class ToleranceOracle {
             return Optional.of("the usable nodes at " + SimMachines.places(outside) + " are no members there");
         } else if (canReplace(standbys)) {
             return Optional.of("a voter of no use keeps its vote beside a usable standby");
-        } else if (voters.size() < mostVoters - excused) {
+        } else if (voters.size() < maxVoters - excused) {
             return Optional.of("a wiped node has not got its vote back");
         } else if (voters.size() < nodes.wanted && canGrow(standbys)) {
             return Optional.of("the voters stay fewer than the setting and the standbys allow");

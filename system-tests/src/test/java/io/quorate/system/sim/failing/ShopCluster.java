@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /** A simulated cluster that runs a {@link Shop}. Its replicas may be degraded. */
 final class ShopCluster {
-    private static final long PATIENCE_MILLIS = 30_000;
+    private static final long TIMEOUT_MILLIS = 30_000;
 
     final SimCluster sim;
 
@@ -55,7 +55,7 @@ final class ShopCluster {
     }
 
     void until(String what, BooleanSupplier done) {
-        sim.await(() -> what, done, PATIENCE_MILLIS);
+        sim.await(() -> what, done, TIMEOUT_MILLIS);
     }
 
     void untilAllServe() {

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 final class ShopHistory {
     private static final Pattern THROWN =
             Pattern.compile("(?<!this trial )cannot handle (bug in the migration|[a-z0-9+]+)");
-    private static final int MOST_FINDINGS = 5;
+    private static final int MAX_FINDINGS = 5;
 
     /** The position that each acknowledged command has returned. */
     private final Map<String, Integer> acknowledged = new TreeMap<>();
@@ -159,7 +159,7 @@ final class ShopHistory {
                     .forEach(name -> all.add(name + " has failed, but " + read.reader + " has shown it"));
         }
         all.addAll(findings);
-        return all.stream().limit(MOST_FINDINGS).map(line -> "\n  " + line).collect(Collectors.joining());
+        return all.stream().limit(MAX_FINDINGS).map(line -> "\n  " + line).collect(Collectors.joining());
     }
 
     /** Compares all answers with the last state. */

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 
 /** The faults, upgrades and changes of members that happen to a {@link ShopCluster}. They run beside each other. */
 final class ShopTrouble {
-    private static final int MOST_CHANGES = 2;
+    private static final int MAX_CHANGES = 2;
     private static final int DISPUTES = 3;
 
     private record Kind(String name, Consumer<String> fault) {}
@@ -272,7 +272,7 @@ final class ShopTrouble {
 
     /** Removes a voter, or replaces it by a new node. At least three voters remain. */
     private void change(String old) {
-        if (changes++ >= MOST_CHANGES) {
+        if (changes++ >= MAX_CHANGES) {
             return;
         } else if (sim.world.setup.nodes() > 3 && random.chance(0.6)) {
             reconfigure(old, List.of());

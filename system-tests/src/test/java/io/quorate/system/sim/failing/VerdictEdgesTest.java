@@ -86,13 +86,13 @@ class VerdictEdgesTest {
         for (int i = 0; i < 190; i++) {
             sim.at(sim.nowMillis() + 1 + 10L * i, () -> pay(leader));
         }
-        long mostUnsent = 0;
+        long maxUnsent = 0;
         for (int i = 0; i < 190; i++) {
             sim.runFor(10);
             long sent = sim.status(follower).orElseThrow().last();
-            mostUnsent = Math.max(mostUnsent, sim.status(leader).orElseThrow().last() - sent);
+            maxUnsent = Math.max(maxUnsent, sim.status(leader).orElseThrow().last() - sent);
         }
-        assertThat(mostUnsent)
+        assertThat(maxUnsent)
                 .as("new leaders: " + (sim.leaderships() - leaderships))
                 .isLessThan(5);
         assertThat(sim.leaderships()).isEqualTo(leaderships);

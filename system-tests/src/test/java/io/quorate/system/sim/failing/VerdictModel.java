@@ -434,14 +434,14 @@ final class VerdictModel implements Exploration.Model<VerdictState> {
             int position = doubts ? leader.trial().last() : leader.log().judged() + 1;
             boolean needsSuccess = doubts || makes(Mistake.HANDS_OVER_ONLY_TO_A_SUCCESS);
             for (int n = 0; n < 3 && !makes(Mistake.NEVER_HANDS_OVER); n++) {
-                int heir = n;
+                int successor = n;
                 if (n != state.leader() && reports(state.node(n).trial(), position, needsSuccess)) {
                     add(
                             Delay.HANDOVER,
                             n,
                             "takes over",
-                            () -> state.with(heir, receive(state.node(heir), leader.log(), leader.known()))
-                                    .ledBy(heir));
+                            () -> state.with(successor, receive(state.node(successor), leader.log(), leader.known()))
+                                    .ledBy(successor));
                 }
             }
         }

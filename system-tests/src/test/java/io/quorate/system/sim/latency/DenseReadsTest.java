@@ -56,9 +56,9 @@ class DenseReadsTest {
 
     @Test
     void readsEndAlthoughTheLeaderRefusesSomeRequests() {
-        int mostReads = 3;
+        int maxReads = 3;
         SimCluster cluster = start(
-                new RaftFactory(new RaftSettings(75, 10, 1 << 20, 1 << 14, 16 << 20, 256, 64 << 20, mostReads, 1_000)));
+                new RaftFactory(new RaftSettings(75, 10, 1 << 20, 1 << 14, 16 << 20, 256, 64 << 20, maxReads, 1_000)));
 
         assertThat(meanMicros(cluster, cluster.leader().orElseThrow(), 300, 5)).isLessThan(100_000);
     }

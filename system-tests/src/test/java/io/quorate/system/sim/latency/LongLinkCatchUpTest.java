@@ -97,7 +97,7 @@ class LongLinkCatchUpTest {
         "raft, 800000, 1000, 400",
         "omnipaxos, 800000, 1000, 400"
     })
-    void aThinLinkIsFilledButCommandsStillPass(String protocol, long bytesPerSecond, int entryBytes, long mostMillis) {
+    void aThinLinkIsFilledButCommandsStillPass(String protocol, long bytesPerSecond, int entryBytes, long maxMillis) {
         fill(protocol, 6 * bytesPerSecond, entryBytes);
         cluster.traffic().limit(bytesPerSecond);
         int leaderships = cluster.leaderships();
@@ -105,9 +105,9 @@ class LongLinkCatchUpTest {
         assertThat(download()).isLessThan(4_600);
 
         List<CompletableFuture<Long>> meanwhile = List.copyOf(waits);
-        cluster.runFor(mostMillis);
+        cluster.runFor(maxMillis);
         assertThat(meanwhile)
-                .allSatisfy(wait -> assertThat(wait.getNow(Long.MAX_VALUE)).isLessThan(mostMillis));
+                .allSatisfy(wait -> assertThat(wait.getNow(Long.MAX_VALUE)).isLessThan(maxMillis));
         assertThat(cluster.leaderships()).isEqualTo(leaderships);
     }
 }

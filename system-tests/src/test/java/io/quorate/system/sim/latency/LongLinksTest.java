@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A cluster with the default settings works on links with long round trips. */
 @Tag("slow")
 class LongLinksTest {
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = 30_000;
 
     /** A cluster in which all links of the first {@code far} nodes, and of the spare node, have a round-trip time. */
     record Layout(String protocol, int nodes, int far, int roundTripMillis, long seed) {
@@ -89,9 +89,7 @@ class LongLinksTest {
     }
 
     private void until(BooleanSupplier done) {
-        assertThat(cluster.runUntil(done, PATIENCE_MILLIS))
-                .as(cluster::statuses)
-                .isTrue();
+        assertThat(cluster.runUntil(done, TIMEOUT_MILLIS)).as(cluster::statuses).isTrue();
     }
 
     private String leader() {

@@ -139,7 +139,7 @@ class OneRoundTripTest {
     }
 
     /** Returns the bytes that the leader sends under steady writes. A learner that pulls them may wait for its next request. */
-    private long assertRoundTripsAtALearner(String protocol, double mostUnderLoad) {
+    private long assertRoundTripsAtALearner(String protocol, double maxUnderLoad) {
         start(protocol, 3, Shape.PLAIN);
         cluster.sim.join("n4");
         cluster.sim.runFor(1_000);
@@ -157,7 +157,7 @@ class OneRoundTripTest {
         long before = cluster.sim.traffic().bytes(cluster.leader());
         long began = cluster.sim.nowMillis();
 
-        assertThat(commandMillis(learner) / 80).as(protocol).isBetween(1.0, mostUnderLoad);
+        assertThat(commandMillis(learner) / 80).as(protocol).isBetween(1.0, maxUnderLoad);
 
         cluster.sim.runFor(began + 5_000 - cluster.sim.nowMillis());
         return cluster.sim.traffic().bytes(cluster.leader()) - before;

@@ -358,7 +358,7 @@ class SilentLeaderTest {
     /** Each node in turn stalls, as if the arrival of the crowd had made it busy. */
     @ParameterizedTest
     @CsvSource({"500, 1", "900, 2"})
-    void aCrowdDoesNotWanderFromOneBusyNodeToTheNext(int stallMillis, int mostMoves) {
+    void aCrowdDoesNotWanderFromOneBusyNodeToTheNext(int stallMillis, int maxMoves) {
         SimSetup patient = SimSetup.of(
                 ConfiguredProtocol.of("raft", new Variant(Map.of("protocol-raft.election-timeout", "3s"))), 1);
         try (BusyCluster cluster = new BusyCluster(patient, Shape.PLAIN)) {
@@ -384,7 +384,7 @@ class SilentLeaderTest {
                         .forEach(i -> moves[i]++);
             }
 
-            assertThat(IntStream.of(moves).max()).hasValue(mostMoves);
+            assertThat(IntStream.of(moves).max()).hasValue(maxMoves);
             assertThat(writers).allSatisfy(writer -> assertThat(writer.failures).isEmpty());
         }
     }

@@ -90,7 +90,7 @@ class CachedLookupTest {
     /** The name may exist from the start, appear with the pods, or appear only when a pod is ready. */
     @ParameterizedTest
     @CsvSource({"1, 0, 3", "3, 0, 3", "3, 2000, 10", "1, 3600000, 10", "3, 3600000, 10"})
-    void aNewClusterFormsWheneverItsNameAppears(int nodes, long delayMillis, int leastSeconds) {
+    void aNewClusterFormsWheneverItsNameAppears(int nodes, long delayMillis, int minSeconds) {
         SimWorld world = SimWorld.ofLedger(setup(nodes));
         world.membership = node -> new MemberSettings(List.of(ANY_NODE), Optional.empty());
         world.network.names = new Names(world, delayMillis);
@@ -101,7 +101,7 @@ class CachedLookupTest {
                 .isTrue();
 
         long slack = delayMillis == 0 ? 500 : 2_500;
-        assertThat(cluster.nowMillis()).isBetween(leastSeconds * 1_000L - 100, leastSeconds * 1_000L + slack);
+        assertThat(cluster.nowMillis()).isBetween(minSeconds * 1_000L - 100, minSeconds * 1_000L + slack);
         assertThat(cluster.runUntil(() -> all.stream().allMatch(Fleet::serves), 10_000))
                 .isTrue();
     }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("slow")
 class MigrationTest {
-    private static final int PATIENCE = 120_000;
+    private static final int TIMEOUT = 120_000;
     private static final int FIRST_ELECTIONS = 2_000;
     private static final int MEGA = 1_000_000;
     private static final int EGRESS = MEGA;
@@ -55,7 +55,7 @@ class MigrationTest {
     }
 
     private void until(String what, BooleanSupplier done) {
-        assertThat(cluster.runUntil(done, PATIENCE))
+        assertThat(cluster.runUntil(done, TIMEOUT))
                 .as(() -> what + ": "
                         + cluster.names().stream().map(cluster::replicaStatus).toList())
                 .isTrue();

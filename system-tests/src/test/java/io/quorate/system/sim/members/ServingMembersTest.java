@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A cluster that serves before a change also serves during and after it, or the change is refused and names the node. */
 @Tag("slow")
 class ServingMembersTest {
-    private static final long PATIENCE_MILLIS = 200_000;
+    private static final long TIMEOUT_MILLIS = 200_000;
     private static final long SERVED_MILLIS = 1_000;
     private static final String[] NEW = {"n4", "n5", "n6"};
 
@@ -71,7 +71,7 @@ class ServingMembersTest {
     private Result whileWriting(Change change) {
         change.onProgress(step -> progress.add(step.detail()));
         CompletableFuture<Result> result = change.result().toCompletableFuture();
-        long end = cluster.nowMillis() + PATIENCE_MILLIS;
+        long end = cluster.nowMillis() + TIMEOUT_MILLIS;
         while (!result.isDone()) {
             assertThat(cluster.nowMillis()).as("%s", change.progress()).isLessThan(end);
             write();
@@ -297,7 +297,7 @@ class ServingMembersTest {
                 .reconfigure(voters(leader, followers.get(0), "n4"))
                 .result()
                 .toCompletableFuture();
-        cluster.runUntil(withoutLoad::isDone, PATIENCE_MILLIS);
+        cluster.runUntil(withoutLoad::isDone, TIMEOUT_MILLIS);
         assertThat(withoutLoad.getNow(null)).isInstanceOf(Result.Done.class);
     }
 

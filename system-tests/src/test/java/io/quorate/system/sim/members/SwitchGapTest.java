@@ -23,10 +23,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("slow")
 class SwitchGapTest {
-    private static final int PATIENCE = 30_000;
+    private static final int TIMEOUT = 30_000;
     private static final int WARM_UP_MILLIS = 1_500;
     private static final int AFTER_MILLIS = 2_000;
-    private static final long LEAST_BOUND_MICROS = 100_000;
+    private static final long MIN_BOUND_MICROS = 100_000;
 
     private final List<Operation> operations = new ArrayList<>();
     private SimCluster cluster;
@@ -71,10 +71,10 @@ class SwitchGapTest {
         assertThat(cluster.runUntil(
                         () -> cluster.leader().isPresent()
                                 && cluster.names().stream().allMatch(name -> follows(name)),
-                        PATIENCE))
+                        TIMEOUT))
                 .isTrue();
         load(WARM_UP_MILLIS);
-        assertThat(cluster.runUntil(() -> operations.stream().allMatch(Operation::isDecided), PATIENCE))
+        assertThat(cluster.runUntil(() -> operations.stream().allMatch(Operation::isDecided), TIMEOUT))
                 .isTrue();
         long[] usual =
                 operations.stream().mapToLong(SwitchGapTest::latency).sorted().toArray();
@@ -82,11 +82,11 @@ class SwitchGapTest {
         operations.subList(0, operations.size() - 1).clear();
         become(after.factory().name());
         assertThat(cluster.runUntil(
-                        () -> operations.stream().allMatch(one -> one.outcome().isPresent()), PATIENCE))
+                        () -> operations.stream().allMatch(one -> one.outcome().isPresent()), TIMEOUT))
                 .isTrue();
         System.out.printf(Locale.ROOT, "from %s, seed %d: usually %d us, gap %d us%n", before, seed, median, gap());
         assertThat(operations).allMatch(Operation::isDecided);
-        assertThat(gap()).isLessThan(Math.max(20 * median, LEAST_BOUND_MICROS));
+        assertThat(gap()).isLessThan(Math.max(20 * median, MIN_BOUND_MICROS));
         cluster.checkHistory();
     }
 

@@ -22,17 +22,17 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 class SwitchTest {
-    private static final int PATIENCE = 60_000;
+    private static final int TIMEOUT = 60_000;
 
     private SimCluster cluster;
     private int number;
 
     private void write(int count) {
         for (int decided = 0; decided < count; ) {
-            assertThat(cluster.runUntil(() -> cluster.leader().isPresent(), PATIENCE))
+            assertThat(cluster.runUntil(() -> cluster.leader().isPresent(), TIMEOUT))
                     .isTrue();
             Operation one = cluster.propose(cluster.leader().orElseThrow(), "c" + ++number);
-            assertThat(cluster.runUntil(() -> one.outcome().isPresent(), PATIENCE))
+            assertThat(cluster.runUntil(() -> one.outcome().isPresent(), TIMEOUT))
                     .isTrue();
             decided += one.isDecided() ? 1 : 0;
         }
@@ -44,7 +44,7 @@ class SwitchTest {
                 .orElseThrow();
         Replica<?> replica = cluster.replica("n1").orElseThrow();
         Change change = replica.reconfigure(current.withProtocol(protocol));
-        assertThat(cluster.runUntil(() -> change.result().toCompletableFuture().isDone(), PATIENCE))
+        assertThat(cluster.runUntil(() -> change.result().toCompletableFuture().isDone(), TIMEOUT))
                 .as(() -> change.progress().toString())
                 .isTrue();
         Result result = change.result().toCompletableFuture().join();
@@ -65,7 +65,7 @@ class SwitchTest {
         cluster.restart("n2");
         become("raft");
         write(20);
-        assertThat(cluster.runUntil(() -> cluster.epochs().converged(List.of("n1", "n2", "n3"), 2), PATIENCE))
+        assertThat(cluster.runUntil(() -> cluster.epochs().converged(List.of("n1", "n2", "n3"), 2), TIMEOUT))
                 .isTrue();
         cluster.checkHistory();
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each epoch counts its ballots anew, so two epochs can have the same leader in the same ballot. */
 class SameLeaderTest {
-    private static final long PATIENCE_MILLIS = 10_000;
+    private static final long TIMEOUT_MILLIS = 10_000;
     private static final long PAUSE_MILLIS = 50;
     /** Shorter than the 300 ms after which a replica retries any command that its leader has not confirmed. */
     private static final long PROMPT_MILLIS = 200;
@@ -23,12 +23,12 @@ class SameLeaderTest {
 
     @Test
     void aFollowerForwardsItsCommandAgainAsSoonAsItEntersTheNextEpoch() {
-        assertThat(cluster.runUntil(() -> cluster.leader().isPresent(), PATIENCE_MILLIS))
+        assertThat(cluster.runUntil(() -> cluster.leader().isPresent(), TIMEOUT_MILLIS))
                 .isTrue();
         cluster.runFor(500);
         String leader = cluster.leader().orElseThrow();
         seal(leader);
-        assertThat(cluster.runUntil(() -> cluster.epochs().converged(cluster.names(), 1), PATIENCE_MILLIS))
+        assertThat(cluster.runUntil(() -> cluster.epochs().converged(cluster.names(), 1), TIMEOUT_MILLIS))
                 .isTrue();
         cluster.runFor(500);
         String follower = cluster.others(leader).get(0);

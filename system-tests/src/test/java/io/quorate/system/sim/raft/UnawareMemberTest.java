@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** A new node becomes a member while it hears nothing, so it knows only the nodes in its configuration file. */
 class UnawareMemberTest {
-    private static final long PATIENCE_MILLIS = 30_000;
+    private static final long TIMEOUT_MILLIS = 30_000;
     private static final List<String> FIRST_MEMBERS = List.of("n1", "n2", "n3");
     private static final String UNAWARE = "n4";
     private static final String SUCCESSOR = "n5";
@@ -26,14 +26,14 @@ class UnawareMemberTest {
 
     @Test
     void aNewMemberJoinsAlthoughAllNodesInItsFileHaveLeft() {
-        assertThat(cluster.runUntil(() -> cluster.leader().isPresent(), PATIENCE_MILLIS))
+        assertThat(cluster.runUntil(() -> cluster.leader().isPresent(), TIMEOUT_MILLIS))
                 .isTrue();
         cluster.join(UNAWARE);
         cluster.runFor(1_000);
         cluster.join(SUCCESSOR);
         // The leader checks the address before it appends the configuration, so the node must be reachable until then.
         Change adding = leader().addLearner(NodeId.of(UNAWARE), false);
-        assertThat(cluster.runUntil(this::isInTheLeadersLog, PATIENCE_MILLIS)).isTrue();
+        assertThat(cluster.runUntil(this::isInTheLeadersLog, TIMEOUT_MILLIS)).isTrue();
         cluster.isolate(UNAWARE);
         await(adding);
         Configuration withLearner = await(leader().addLearner(NodeId.of(SUCCESSOR), true));
@@ -44,11 +44,11 @@ class UnawareMemberTest {
 
         cluster.heal();
 
-        assertThat(cluster.runUntil(() -> cluster.status(UNAWARE).isPresent(), PATIENCE_MILLIS))
+        assertThat(cluster.runUntil(() -> cluster.status(UNAWARE).isPresent(), TIMEOUT_MILLIS))
                 .as(cluster::statuses)
                 .isTrue();
         Operation command = cluster.propose(UNAWARE, "x");
-        assertThat(cluster.runUntil(command::isDecided, PATIENCE_MILLIS)).isTrue();
+        assertThat(cluster.runUntil(command::isDecided, TIMEOUT_MILLIS)).isTrue();
     }
 
     private boolean isInTheLeadersLog() {
@@ -64,7 +64,7 @@ class UnawareMemberTest {
 
     private Configuration await(Change change) {
         CompletableFuture<Change.Result> result = change.result().toCompletableFuture();
-        assertThat(cluster.runUntil(result::isDone, PATIENCE_MILLIS))
+        assertThat(cluster.runUntil(result::isDone, TIMEOUT_MILLIS))
                 .as(cluster::statuses)
                 .isTrue();
         assertThat(result.join()).isInstanceOf(Change.Result.Done.class);

@@ -16,7 +16,7 @@ import java.util.List;
  * and continues with the node that lacks this entry.
  */
 public final class HungLeader {
-    private static final long PATIENCE_MILLIS = 20_000;
+    private static final long TIMEOUT_MILLIS = 20_000;
     /** Shorter than the time after which a replica takes no part. */
     private static final long HANG_MILLIS = 1_500;
 
@@ -58,7 +58,7 @@ public final class HungLeader {
         cluster.await(
                 () -> leader + " has written its log",
                 () -> durable(leader) == cluster.status(leader).orElseThrow().last(),
-                PATIENCE_MILLIS);
+                TIMEOUT_MILLIS);
         long durable = durable(leader);
         cluster.begin(new Fault(cluster.nowMillis(), Fault.Kind.HANG_DISK, HANG_MILLIS, List.of(leader), 0));
         List<Operation> byOthers = new ArrayList<>();
@@ -90,7 +90,7 @@ public final class HungLeader {
         cluster.restart(leader);
         untilDecidedAt(leader);
         cluster.heal();
-        cluster.await(() -> "the nodes agree", cluster::converged, PATIENCE_MILLIS);
+        cluster.await(() -> "the nodes agree", cluster::converged, TIMEOUT_MILLIS);
         cluster.checkHistory();
         cluster.checkAtRest();
     }
@@ -98,7 +98,7 @@ public final class HungLeader {
     /** Repeats commands on a node until one is decided. */
     private void untilDecidedAt(String node) {
         boolean decided = false;
-        for (long end = cluster.nowMillis() + PATIENCE_MILLIS; !decided && cluster.nowMillis() < end; ) {
+        for (long end = cluster.nowMillis() + TIMEOUT_MILLIS; !decided && cluster.nowMillis() < end; ) {
             Operation asked = cluster.propose(node, "c" + ++number);
             decided = cluster.runUntil(asked::isDecided, ANSWER_MILLIS);
         }

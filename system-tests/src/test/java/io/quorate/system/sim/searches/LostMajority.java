@@ -33,11 +33,11 @@ import java.util.function.BooleanSupplier;
  * come back are refused.
  */
 public final class LostMajority extends RandomScenario {
-    private static final long PATIENCE_MILLIS = 60_000;
+    private static final long TIMEOUT_MILLIS = 60_000;
     /** The longest time without service after the operator's command. */
     private static final long SERVES_WITHIN_MILLIS = 10_000;
 
-    private static final int MOST_ROUNDS = 5;
+    private static final int MAX_ROUNDS = 5;
 
     private int newcomers;
     private long longestPause;
@@ -103,7 +103,7 @@ public final class LostMajority extends RandomScenario {
     private void trouble() {
         boolean calm = random.chance(0.3);
         cluster.world.speeds.uneven(!calm);
-        for (long rounds = random.below(MOST_ROUNDS); rounds >= 0; rounds--) {
+        for (long rounds = random.below(MAX_ROUNDS); rounds >= 0; rounds--) {
             serve(random.below(1_500), 50, () -> false);
             if (!calm) {
                 disturb();
@@ -298,6 +298,6 @@ public final class LostMajority extends RandomScenario {
     }
 
     private void until(String what, BooleanSupplier done) {
-        cluster.await(() -> what, done, PATIENCE_MILLIS);
+        cluster.await(() -> what, done, TIMEOUT_MILLIS);
     }
 }

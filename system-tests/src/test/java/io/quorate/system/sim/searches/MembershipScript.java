@@ -5,7 +5,7 @@ import io.quorate.api.Change.Progress.Step;
 import io.quorate.api.Change.Result;
 import io.quorate.api.Configuration;
 import io.quorate.spi.ProtocolFactory;
-import io.quorate.system.sim.searches.ScriptedWishes.Asked;
+import io.quorate.system.sim.searches.ScriptedRequests.Asked;
 import io.quorate.testkit.internal.search.DirectoryTrouble;
 import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.RandomScenario;
@@ -30,14 +30,14 @@ import java.util.function.BooleanSupplier;
  */
 public final class MembershipScript extends RandomScenario {
     private static final int SPARES = 2;
-    private static final int MOST_WISHES = 4;
+    private static final int MAX_REQUESTS = 4;
     private static final int CANCELLATIONS = 3;
     private static final long RECOVERY_MILLIS = 90_000;
     private static final long BACKUP_MILLIS = 10_000;
     private static final int LONGEST_PAUSE_MILLIS = 60;
     private static final long LONGEST_SLEEP_MILLIS = 15_000;
 
-    private final ScriptedWishes wishes;
+    private final ScriptedRequests requests;
     private final ScriptedTrouble trouble;
     private final List<Asked> asked = new ArrayList<>();
     /** Voters that lost their directories and are not removed yet. */
@@ -56,7 +56,7 @@ public final class MembershipScript extends RandomScenario {
             int nodes = random.chance(0.2) ? 1 : 3;
             return setup.withNodes(nodes).withLater(nodes == 1 ? 2 * SPARES : SPARES, others);
         });
-        wishes = new ScriptedWishes(cluster, random);
+        requests = new ScriptedRequests(cluster, random);
         trouble = new ScriptedTrouble(cluster, random, this::tell);
     }
 
@@ -81,7 +81,7 @@ public final class MembershipScript extends RandomScenario {
             DirectoryTrouble directories = new DirectoryTrouble(cluster, BACKUP_MILLIS);
             cluster.runUntil(() -> cluster.leader().isPresent(), 10_000);
             cluster.world.speeds.uneven(true);
-            long count = random.between(2, MOST_WISHES);
+            long count = random.between(2, MAX_REQUESTS);
             for (int i = 0; i < count; i++) {
                 next();
             }
@@ -110,7 +110,7 @@ public final class MembershipScript extends RandomScenario {
         trouble.atAnyTime();
         long lasts = random.between(100, 3_000);
         for (int operators = random.chance(0.3) ? 2 : 1; operators > 0; operators--) {
-            (isWhole() ? wishes.ask() : lostOne()).ifPresent(this::follow);
+            (isWhole() ? requests.ask() : lostOne()).ifPresent(this::follow);
         }
         serve(lasts, LONGEST_PAUSE_MILLIS, this::isCalm);
     }
@@ -135,21 +135,21 @@ public final class MembershipScript extends RandomScenario {
     /** Asks to remove the nodes that lost their directories. No other change is allowed before. */
     private Optional<Asked> lostOne() {
         return cluster.leader()
-                .flatMap(leader -> wishes.configuration(leader)
-                        .map(wishes::lost)
-                        .map(gone -> wishes.withoutTheLost(leader, gone)));
+                .flatMap(leader -> requests.configuration(leader)
+                        .map(requests::lost)
+                        .map(gone -> requests.withoutTheLost(leader, gone)));
     }
 
     private boolean isWhole() {
         lost.removeIf(name ->
-                settled().filter(now -> !wishes.lost(now).contains(name)).isPresent());
+                settled().filter(now -> !requests.lost(now).contains(name)).isPresent());
         return lost.isEmpty();
     }
 
     /** True if no change runs, as far as the nodes can tell. */
     private boolean isCalm() {
         return asked.stream().noneMatch(this::isOpen)
-                && settled().filter(now -> wishes.lost(now).isEmpty()).isPresent();
+                && settled().filter(now -> requests.lost(now).isEmpty()).isPresent();
     }
 
     private boolean isOpen(Asked one) {
@@ -173,7 +173,7 @@ public final class MembershipScript extends RandomScenario {
     private void switchOff() {
         Configuration now = settled().orElseThrow();
         boolean unseen = cluster.names().stream()
-                .flatMap(name -> wishes.configuration(name).stream())
+                .flatMap(name -> requests.configuration(name).stream())
                 .anyMatch(other -> other.id() > now.id());
         for (String name : unseen ? List.<String>of() : cluster.names()) {
             if (!members(now).contains(name)) {
@@ -213,8 +213,9 @@ public final class MembershipScript extends RandomScenario {
         former.pause(lasts * 1_000);
         cluster.join(victim);
         cluster.at(cluster.nowMillis() + lasts - 1, () -> {
-            boolean isReplaced =
-                    settled().filter(now -> !wishes.lost(now).contains(victim)).isPresent();
+            boolean isReplaced = settled()
+                    .filter(now -> !requests.lost(now).contains(victim))
+                    .isPresent();
             tell("the former " + victim + (isReplaced ? " continues" : " dies"));
             if (!isReplaced) {
                 former.crash();
@@ -233,7 +234,7 @@ public final class MembershipScript extends RandomScenario {
         must("no change stays unfinished, and all members agree", this::agree);
         Configuration now = settled().orElseThrow();
         for (String voter : members(now)) {
-            if (!wishes.lost(now).contains(voter)) {
+            if (!requests.lost(now).contains(voter)) {
                 // A change in the log can still remove the node now, even if its caller is dead.
                 must(
                         voter + " decides a fresh command",
@@ -275,7 +276,7 @@ public final class MembershipScript extends RandomScenario {
         if (!wanted.remove(subject)) {
             wanted.add(subject);
         }
-        Asked one = wishes.voters(caller, wanted);
+        Asked one = requests.voters(caller, wanted);
         asked.add(one);
         Change change = one.change();
         Step step = random.any(List.of(Step.PLANNING, Step.CATCHING_UP, Step.JOINT, Step.OPENING));
@@ -300,7 +301,7 @@ public final class MembershipScript extends RandomScenario {
         return settled()
                 .filter(now -> {
                     List<String> members = new ArrayList<>(members(now));
-                    members.removeAll(wishes.lost(now));
+                    members.removeAll(requests.lost(now));
                     return cluster.epochs().converged(members, now.epoch());
                 })
                 .isPresent();

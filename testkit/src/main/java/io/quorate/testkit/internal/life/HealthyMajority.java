@@ -25,7 +25,7 @@ record HealthyMajority(Life life) {
     private static final long LATER_MILLIS = 4_000;
 
     private static final long UNNOTICED_MILLIS = 200;
-    private static final int MOST_CHECKS = 5;
+    private static final int MAX_CHECKS = 5;
 
     /** Ends a run whose machines cannot form a quorum under any protocol. */
     static final class NoQuorumLeft extends RuntimeException {}
@@ -159,7 +159,7 @@ record HealthyMajority(Life life) {
         List<String> attempts = new ArrayList<>();
         while (!allReport(attempts)) {
             life.check(!life.routine.isRoutine(), () -> "a check without a fault has failed: " + attempts);
-            life.check(attempts.size() < MOST_CHECKS, () -> "a member never reports its state: " + attempts);
+            life.check(attempts.size() < MAX_CHECKS, () -> "a member never reports its state: " + attempts);
             life.pass(life.choices.between(100, 1_000));
         }
     }

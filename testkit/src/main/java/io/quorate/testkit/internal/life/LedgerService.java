@@ -229,7 +229,7 @@ public final class LedgerService implements LifeService {
         } else if (kind < 40) {
             var unused = user.query(random.chance(0.7) ? 0 : history.highest);
         } else if (kind < 50 && has(Ingredient.WATCHES)) {
-            CompletableFuture<?> answer = user.watch(random.between(-20, RemoteUser.MOST_AWAITED));
+            CompletableFuture<?> answer = user.watch(random.between(-20, RemoteUser.MAX_AWAITED));
             if (random.chance(0.2)) {
                 cluster.at(cluster.nowMillis() + random.below(200), () -> answer.cancel(false));
             }

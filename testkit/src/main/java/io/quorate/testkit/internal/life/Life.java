@@ -296,8 +296,8 @@ public final class Life extends RandomScenario {
     }
 
     /** Runs the cluster until a condition is true, while the operator follows the advice of the nodes. */
-    boolean waitFor(BooleanSupplier done, long mostMillis) {
-        long end = cluster.nowMillis() + mostMillis;
+    boolean waitFor(BooleanSupplier done, long maxMillis) {
+        long end = cluster.nowMillis() + maxMillis;
         while (!done.getAsBoolean()) {
             if (cluster.nowMillis() >= end) {
                 return false;
@@ -312,16 +312,15 @@ public final class Life extends RandomScenario {
         must(what, done, HealthyMajority.SERVES_MILLIS);
     }
 
-    void must(Supplier<String> what, BooleanSupplier done, long mostMillis) {
-        if (!waitFor(done, patience(mostMillis))) {
-            throw new SimFailure(
-                    "not within " + patience(mostMillis) + " ms: " + what.get() + machines.statuses(), null);
+    void must(Supplier<String> what, BooleanSupplier done, long maxMillis) {
+        if (!waitFor(done, timeout(maxMillis))) {
+            throw new SimFailure("not within " + timeout(maxMillis) + " ms: " + what.get() + machines.statuses(), null);
         }
     }
 
     /** Extends a deadline by the time that a large state needs. */
-    long patience(long millis) {
-        return millis + cluster.world.size.patienceMillis();
+    long timeout(long millis) {
+        return millis + cluster.world.size.timeoutMillis();
     }
 
     void check(boolean holds, Supplier<String> mistake) {

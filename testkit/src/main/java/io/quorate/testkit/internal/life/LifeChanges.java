@@ -6,7 +6,7 @@ import io.quorate.api.Change.Result;
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
-import io.quorate.testkit.internal.life.MemberChanges.Wish;
+import io.quorate.testkit.internal.life.MemberChanges.RequestedChange;
 import io.quorate.testkit.internal.life.RoutineOracle.Impact;
 import io.quorate.testkit.sim.Ingredient;
 import io.quorate.testkit.sim.SimNetwork;
@@ -27,10 +27,10 @@ final class LifeChanges {
 
     private static final int QUICK_ATTEMPTS = 10;
     /** The later attempts follow after a second, and outlast a change that waits for a silent learner. */
-    private static final int MOST_ATTEMPTS = 60;
+    private static final int MAX_ATTEMPTS = 60;
 
     private final Life life;
-    private final MemberChanges wishes;
+    private final MemberChanges memberChanges;
     private final List<Asked> requested = new ArrayList<>();
 
     private record Asked(SimNode node, SimNode.Life process, Change change, CompletableFuture<Result> result) {
@@ -41,40 +41,41 @@ final class LifeChanges {
 
     LifeChanges(Life life) {
         this.life = life;
-        this.wishes = new MemberChanges(life.cluster, life.machines);
+        this.memberChanges = new MemberChanges(life.cluster, life.machines);
     }
 
     /** Returns false if no change of a kind is possible now. */
     boolean make(Ingredient kind) {
-        Optional<Wish> wish = wishes.of(kind, life.latest(), life.choices);
-        if (wish.isPresent() && life.trouble.isExpected()) {
-            Asked asked = ask(wish.get());
+        Optional<RequestedChange> requested = memberChanges.of(kind, life.latest(), life.choices);
+        if (requested.isPresent() && life.trouble.isExpected()) {
+            Asked asked = ask(requested.get());
             // Many changes are too short to be cancelled later.
             if (!life.trouble.expects(Ingredient.CANCELLATION) || life.choices.chance(0.5)) {
                 runUntilAnyStep(asked);
             }
             life.trouble.strike();
         } else {
-            wish.ifPresent(this::succeed);
-            wish.filter(any -> life.choices.chance(0.5)).ifPresent(this::letANewcomerLead);
+            requested.ifPresent(this::succeed);
+            requested.filter(any -> life.choices.chance(0.5)).ifPresent(this::letANewcomerLead);
         }
-        return wish.isPresent();
+        return requested.isPresent();
     }
 
     /** Then the absent nodes do not know the leader. */
-    private void letANewcomerLead(Wish done) {
+    private void letANewcomerLead(RequestedChange done) {
         done.newcomers().stream()
                 .filter(machine -> life.machines.present(life.latest().voters()).contains(machine))
                 .findFirst()
                 .ifPresent(machine -> {
                     life.majority.allServe();
-                    succeed(new Wish("leader " + machine.id, List.of(), node -> node.transferLeadership(machine.id)));
+                    succeed(new RequestedChange(
+                            "leader " + machine.id, List.of(), node -> node.transferLeadership(machine.id)));
                 });
     }
 
     void repeatForgottenMove() {
-        for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) { // A change of the autopilot may come first.
-            Optional<Wish> move = wishes.forgottenMove(life.latest(), life.choices);
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) { // A change of the autopilot may come first.
+            Optional<RequestedChange> move = memberChanges.forgottenMove(life.latest(), life.choices);
             if (move.isEmpty()) {
                 return;
             }
@@ -88,14 +89,14 @@ final class LifeChanges {
 
     /** Starts a new node, which must become a member. */
     void addALearner() {
-        Wish wish = wishes.newLearner(life.latest(), life.choices);
-        succeed(wish);
-        SimNode next = wish.newcomers().get(0);
+        RequestedChange requested = memberChanges.newLearner(life.latest(), life.choices);
+        succeed(requested);
+        SimNode next = requested.newcomers().get(0);
         life.must(() -> next.place + " becomes a member", () -> SimMachines.isIn(life.latest(), next));
     }
 
     void growFromOneNode() {
-        succeed(wishes.twoMoreVoters(life.latest(), life.choices));
+        succeed(memberChanges.twoMoreVoters(life.latest(), life.choices));
         life.majority.allServe();
     }
 
@@ -104,8 +105,8 @@ final class LifeChanges {
         SimNetwork network = life.cluster.world.network;
         long usual = network.redialMicros;
         network.redialMicros = REDIAL_MICROS;
-        Optional<Wish> replacement = wishes.loseADisk(life.latest(), life.choices);
-        for (SimNode empty : replacement.map(Wish::newcomers).orElse(List.of())) {
+        Optional<RequestedChange> replacement = memberChanges.loseADisk(life.latest(), life.choices);
+        for (SimNode empty : replacement.map(RequestedChange::newcomers).orElse(List.of())) {
             life.tell(empty.place + " restarts with an empty directory, and the members "
                     + empty.listed().keySet());
             life.service.propose(empty.id.text());
@@ -119,7 +120,7 @@ final class LifeChanges {
     }
 
     boolean involveUnfitNodes() {
-        return new LifeUnfitChange(life, wishes).run();
+        return new LifeUnfitChange(life, memberChanges).run();
     }
 
     /** Asks a member for a change, with any result. */
@@ -131,16 +132,16 @@ final class LifeChanges {
         return life.plan.has(Ingredient.AUTOPILOT);
     }
 
-    private Asked ask(Wish wish) {
-        // The wish may have stopped or moved a member.
+    private Asked ask(RequestedChange requested) {
+        // The request may have stopped or moved a member.
         life.majority.awaitAgreement();
         SimNode node = life.choices.any(life.members());
-        life.tell("asks " + node.place + " for " + wish.what());
+        life.tell("asks " + node.place + " for " + requested.what());
         life.must(
-                () -> SimMachines.places(wish.newcomers()) + " wait at " + node.place,
+                () -> SimMachines.places(requested.newcomers()) + " wait at " + node.place,
                 () -> hasAutopilot()
-                        || wish.newcomers().stream().allMatch(machine -> MemberChanges.waitsAt(node, machine)));
-        return follow(node, wish.request());
+                        || requested.newcomers().stream().allMatch(machine -> MemberChanges.waitsAt(node, machine)));
+        return follow(node, requested.request());
     }
 
     private Asked follow(SimNode node, Function<Replica<?>, Change> request) {
@@ -158,10 +159,10 @@ final class LifeChanges {
         return asked;
     }
 
-    private void succeed(Wish wish) {
-        Asked asked = ask(wish);
+    private void succeed(RequestedChange requested) {
+        Asked asked = ask(requested);
         life.routine.watch(Impact.ELECTION);
-        life.waitFor(() -> !asked.isOpen(), life.patience(CHANGE_MILLIS));
+        life.waitFor(() -> !asked.isOpen(), life.timeout(CHANGE_MILLIS));
         life.check(
                 asked.result.getNow(null) instanceof Result.Done || hasAutopilot(),
                 () -> "a change without a fault has not succeeded: " + asked.change.progress());
@@ -211,13 +212,14 @@ final class LifeChanges {
         SimNode node = life.choices.any(members);
         NodeId any = life.choices.any(members).id;
         String protocol = life.choices.any(List.copyOf(life.cluster.world.protocols.keySet()));
-        Wish wish = life.choices.any(List.of(
-                new Wish("leader " + any, List.of(), replica -> replica.transferLeadership(any)),
-                new Wish("no learner " + any, List.of(), replica -> replica.removeLearner(any)),
-                new Wish("protocol " + protocol, List.of(), replica -> replica.reconfigure(now.withProtocol(protocol))),
-                new Wish("a note", List.of(), replica -> replica.reconfigure(noted(now)))));
-        life.tell("a second operator asks " + node.place + " for " + wish.what());
-        follow(node, wish.request());
+        RequestedChange requested = life.choices.any(List.of(
+                new RequestedChange("leader " + any, List.of(), replica -> replica.transferLeadership(any)),
+                new RequestedChange("no learner " + any, List.of(), replica -> replica.removeLearner(any)),
+                new RequestedChange(
+                        "protocol " + protocol, List.of(), replica -> replica.reconfigure(now.withProtocol(protocol))),
+                new RequestedChange("a note", List.of(), replica -> replica.reconfigure(noted(now)))));
+        life.tell("a second operator asks " + node.place + " for " + requested.what());
+        follow(node, requested.request());
         return true;
     }
 

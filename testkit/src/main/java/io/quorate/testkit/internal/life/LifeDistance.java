@@ -15,8 +15,8 @@ import io.quorate.testkit.sim.SimSetup;
 public record LifeDistance(long millis) {
     public static final LifeDistance NONE = new LifeDistance(0);
 
-    private static final int LEAST_MESSAGE_BYTES = 4 << 10;
-    private static final long LEAST_ENTRIES_PER_SNAPSHOT = 20;
+    private static final int MIN_MESSAGE_BYTES = 4 << 10;
+    private static final long MIN_ENTRIES_PER_SNAPSHOT = 20;
     /** The users write about this many entries while a distant node downloads a snapshot. */
     private static final long ENTRIES_PER_DOWNLOAD = 200;
 
@@ -46,15 +46,15 @@ public record LifeDistance(long millis) {
         }
         SnapshotPolicy tiny = swarm.snapshots();
         SnapshotPolicy policy = new SnapshotPolicy(
-                Math.max(tiny.entries(), LEAST_ENTRIES_PER_SNAPSHOT),
-                Math.max(tiny.bytes(), LEAST_MESSAGE_BYTES),
+                Math.max(tiny.entries(), MIN_ENTRIES_PER_SNAPSHOT),
+                Math.max(tiny.bytes(), MIN_MESSAGE_BYTES),
                 tiny.step(),
                 tiny.margin(),
                 tiny.marginBytes(),
                 tiny.maxEntries() + ENTRIES_PER_DOWNLOAD,
                 tiny.maxBytes());
         return swarm.withSnapshots(policy, swarm.transfers())
-                .withMessages(Math.max(swarm.limits().messageBytes(), LEAST_MESSAGE_BYTES));
+                .withMessages(Math.max(swarm.limits().messageBytes(), MIN_MESSAGE_BYTES));
     }
 
     void moveMachines(Life life) {

@@ -30,7 +30,7 @@ final class LifeLag {
 
     private static final long THIRD_AT_MILLIS = 80;
     /** One for the member that lags, one for the preference of the autopilot, and one for another user's slow query. */
-    private static final int MOST_LEADER_CHANGES = 3;
+    private static final int MAX_LEADER_CHANGES = 3;
 
     private final Life life;
     private final SimCluster cluster;
@@ -93,10 +93,10 @@ final class LifeLag {
         return cluster.leader().equals(Optional.of(victim.id.text()));
     }
 
-    private void watch(long leastMillis) {
+    private void watch(long minMillis) {
         List<SimNode> callers =
                 life.members().stream().filter(member -> member != victim).toList();
-        long steadySince = leastMillis;
+        long steadySince = minMillis;
         for (long passed = 0; passed < steadySince + STEADY_MILLIS; passed = cluster.nowMillis() - begin) {
             life.isBusy &= passed < USERS_MILLIS;
             checkLeaders();
@@ -117,7 +117,7 @@ final class LifeLag {
         cluster.leader()
                 .filter(leader -> leaders.isEmpty() || !leader.equals(leaders.get(leaders.size() - 1)))
                 .ifPresent(leaders::add);
-        life.check(leaders.size() <= 1 + MOST_LEADER_CHANGES, () -> "the lead goes round: " + leaders);
+        life.check(leaders.size() <= 1 + MAX_LEADER_CHANGES, () -> "the lead goes round: " + leaders);
     }
 
     /** Judges each command once, when its time is over. */

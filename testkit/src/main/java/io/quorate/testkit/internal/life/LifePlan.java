@@ -44,10 +44,10 @@ import java.util.stream.Collectors;
  */
 public record LifePlan(List<Item> items) {
     private static final int FEWEST_STEPS = 2;
-    private static final int MOST_STEPS = 7;
-    private static final int MOST_LARGE_STEPS = 3;
+    private static final int MAX_STEPS = 7;
+    private static final int MAX_LARGE_STEPS = 3;
     private static final int HEAVIEST = 6;
-    private static final int MOST_DRAFTS = 2_000;
+    private static final int MAX_DRAFTS = 2_000;
     /** The share of large states among the aims that allow one. About a tenth of all seeds then have one. */
     private static final double LARGE_SHARE = 0.28;
 
@@ -120,7 +120,7 @@ public record LifePlan(List<Item> items) {
                 || (!aim.one().isFault() && !aim.other().isFault() && random.chance(LARGE_SHARE));
         Preset sized = isLarge ? preset.insistingOn(LARGE_STATE) : preset.without(Set.of(LARGE_STATE));
         LifePlan plan = any(random, sized);
-        for (int drafts = 1; drafts < MOST_DRAFTS && !plan.has(aim); drafts++) {
+        for (int drafts = 1; drafts < MAX_DRAFTS && !plan.has(aim); drafts++) {
             plan = any(random, sized);
         }
         return plan;
@@ -134,7 +134,7 @@ public record LifePlan(List<Item> items) {
         List<Ingredient> allTroubles = preset.all(one -> one.kind == Ingredient.Kind.TROUBLE && one.fits(features));
         List<Ingredient> troubles = weighted(allTroubles, random);
         double troubled = preset.certain.contains(FAULTS) ? 1 : random.any(List.of(0.2, 0.5, 0.8));
-        int last = steps.equals(List.of(CHURN)) ? 1 : (int) random.between(FEWEST_STEPS, mostSteps(features));
+        int last = steps.equals(List.of(CHURN)) ? 1 : (int) random.between(FEWEST_STEPS, maxSteps(features));
         for (int step = 1; step <= last; step++) {
             Ingredient what = random.any(steps);
             items.add(new Item(items.size() + 1, step, what));
@@ -148,8 +148,8 @@ public record LifePlan(List<Item> items) {
         return new LifePlan(List.copyOf(items));
     }
 
-    private static int mostSteps(Set<Ingredient> features) {
-        return features.contains(LARGE_STATE) ? MOST_LARGE_STEPS : MOST_STEPS;
+    private static int maxSteps(Set<Ingredient> features) {
+        return features.contains(LARGE_STATE) ? MAX_LARGE_STEPS : MAX_STEPS;
     }
 
     private static Set<Ingredient> anyFeatures(Randomness random, Preset preset) {

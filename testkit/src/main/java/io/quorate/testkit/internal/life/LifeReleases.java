@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 /** The roll-outs of a {@link Life}, as docs/upgrades.md and docs/databases.md describe them, and the advice of the nodes. */
 final class LifeReleases {
     private static final long CLOSE_MILLIS = 10_000;
-    private static final long PATIENCE_MILLIS = 5_000;
+    private static final long TIMEOUT_MILLIS = 5_000;
 
     private final Life life;
     /** The last release that exists. */
@@ -171,7 +171,7 @@ final class LifeReleases {
                             || machine.replicaStatus()
                                     .filter(ReplicaStatus::canServe)
                                     .isPresent(),
-                    life.patience(PATIENCE_MILLIS));
+                    life.timeout(TIMEOUT_MILLIS));
         }
     }
 

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 
 /** The faults of a {@link Life}: between its steps, and in the middle of them. */
 final class LifeTrouble {
-    private static final int MOST_FORMER_MACHINES = 2;
-    private static final int MOST_MACHINES = 7;
-    private static final int MOST_FAULTS = 8;
+    private static final int MAX_FORMER_MACHINES = 2;
+    private static final int MAX_MACHINES = 7;
+    private static final int MAX_FAULTS = 8;
     private static final int MANY_WRITES = 70;
 
     private final Life life;
@@ -56,12 +56,12 @@ final class LifeTrouble {
     private List<SimNode> switchSomeOff() {
         List<SimNode> all = life.machines.all();
         // The autopilot would make each of them a member again.
-        boolean isCrowded = all.size() > MOST_MACHINES && life.plan.has(Ingredient.AUTOPILOT);
+        boolean isCrowded = all.size() > MAX_MACHINES && life.plan.has(Ingredient.AUTOPILOT);
         List<SimNode> former = all.stream()
                 .filter(machine -> !SimMachines.isIn(life.latest(), machine)
                         || (isCrowded && !life.latest().isVoter(machine.id)))
                 .toList();
-        int surplus = Math.max(former.size() - MOST_FORMER_MACHINES, life.choices.chance(0.2) ? 1 : 0);
+        int surplus = Math.max(former.size() - MAX_FORMER_MACHINES, life.choices.chance(0.2) ? 1 : 0);
         List<SimNode> lost = life.choices.some(former, surplus);
         lost.forEach(life.machines::lose);
         return lost;
@@ -202,7 +202,7 @@ final class LifeTrouble {
         List<Fault> plan = FaultPlan.withDeadMachines(random.nextLong(), names, horizon, false);
         long begin = cluster.nowMillis();
         long delay = 0;
-        for (Fault fault : random.some(plan, (int) random.between(1, MOST_FAULTS))) {
+        for (Fault fault : random.some(plan, (int) random.between(1, MAX_FAULTS))) {
             cluster.at(begin + delay - random.below(4), life.service::work);
             cluster.at(begin + delay, () -> begin(withHangingDisks(fault)));
             faultsEnd = Math.max(faultsEnd, begin + delay + fault.forMillis() + fault.strength());

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /** Chooses changes that must work with the present machines, and does what an operator does before such a change. */
 final class MemberChanges {
-    private static final int MOST_VOTERS = 5;
-    private static final int MOST_LEARNERS = 2;
+    private static final int MAX_VOTERS = 5;
+    private static final int MAX_LEARNERS = 2;
     private static final int ATTEMPTS = 4;
 
     /**
@@ -30,7 +30,7 @@ final class MemberChanges {
      *
      * @param newcomers the machines that it adds, which must be waiting
      */
-    record Wish(String what, List<SimNode> newcomers, Function<Replica<?>, Change> request) {}
+    record RequestedChange(String what, List<SimNode> newcomers, Function<Replica<?>, Change> request) {}
 
     private final SimCluster cluster;
     private final SimMachines machines;
@@ -48,7 +48,7 @@ final class MemberChanges {
     }
 
     /** Returns a change of a configuration that is in force, and of which a quorum is present; empty if none is possible. */
-    Optional<Wish> of(Ingredient kind, Configuration inForce, Randomness choices) {
+    Optional<RequestedChange> of(Ingredient kind, Configuration inForce, Randomness choices) {
         begin(inForce, choices);
         return Stream.generate(() -> attempt(kind))
                 .limit(ATTEMPTS)
@@ -57,13 +57,13 @@ final class MemberChanges {
     }
 
     /** Returns the addition of a new node as a learner. */
-    Wish newLearner(Configuration inForce, Randomness choices) {
+    RequestedChange newLearner(Configuration inForce, Randomness choices) {
         begin(inForce, choices);
         return learner(newcomer(), true);
     }
 
     /** Returns the addition of two new voters. */
-    Wish twoMoreVoters(Configuration inForce, Randomness choices) {
+    RequestedChange twoMoreVoters(Configuration inForce, Randomness choices) {
         begin(inForce, choices);
         return voters(now.voterIds(), 2).orElseThrow();
     }
@@ -72,7 +72,7 @@ final class MemberChanges {
      * Restarts a member with its old file and an empty directory, and returns its replacement. Prefers a member whose file names only
      * itself. Empty if the cluster cannot spare it.
      */
-    Optional<Wish> loseADisk(Configuration inForce, Randomness choices) {
+    Optional<RequestedChange> loseADisk(Configuration inForce, Randomness choices) {
         begin(inForce, choices);
         List<SimNode> members = machines.present(now.members());
         SimNode old = members.stream()
@@ -109,7 +109,7 @@ final class MemberChanges {
         newcomers = new ArrayList<>();
     }
 
-    private Optional<Wish> attempt(Ingredient kind) {
+    private Optional<RequestedChange> attempt(Ingredient kind) {
         return switch (kind) {
             case VOTERS -> otherVoters();
             case REPLACEMENT -> replace();
@@ -122,7 +122,7 @@ final class MemberChanges {
         };
     }
 
-    private Optional<Wish> otherVoters() {
+    private Optional<RequestedChange> otherVoters() {
         return switch ((int) random.below(7)) {
             case 0, 1 -> grow();
             case 2 -> voters(without(anyVoter()), 0);
@@ -132,20 +132,20 @@ final class MemberChanges {
         };
     }
 
-    private Wish leader(NodeId next) {
-        return wish("leader " + next, replica -> replica.transferLeadership(next));
+    private RequestedChange leader(NodeId next) {
+        return requested("leader " + next, replica -> replica.transferLeadership(next));
     }
 
     // Voters
 
-    private Optional<Wish> grow() {
+    private Optional<RequestedChange> grow() {
         List<NodeId> kept = new ArrayList<>(now.voterIds());
         machines.present(now.learners()).forEach(learner -> kept.add(learner.id));
         return voters(kept, kept.size() > now.voters().size() ? 0 : (int) random.between(1, 2));
     }
 
     /** Exchanges a voter for a node with another name, which may take over the address of a lost machine. */
-    private Optional<Wish> exchange() {
+    private Optional<RequestedChange> exchange() {
         Member old = anyVoter();
         if (!canSpare(old) || random.chance(0.7)) {
             return voters(without(old), 1);
@@ -156,12 +156,12 @@ final class MemberChanges {
         return Optional.of(voters(kept));
     }
 
-    private Optional<Wish> voters(List<NodeId> kept, int added) {
+    private Optional<RequestedChange> voters(List<NodeId> kept, int added) {
         int size = kept.size() + added;
         long present = machines.present(now.members()).stream()
                 .filter(machine -> kept.contains(machine.id))
                 .count();
-        if (size == 0 || size > MOST_VOTERS || present + added <= size / 2) {
+        if (size == 0 || size > MAX_VOTERS || present + added <= size / 2) {
             return Optional.empty();
         }
         List<NodeId> next = new ArrayList<>(kept);
@@ -169,18 +169,19 @@ final class MemberChanges {
         return Optional.of(voters(next));
     }
 
-    private Wish voters(List<NodeId> next) {
+    private RequestedChange voters(List<NodeId> next) {
         boolean retains = now.learners().isEmpty() && random.chance(0.15);
         // A retained voter would keep the address that its successor may have taken.
         boolean hasAll =
                 now.voters().stream().allMatch(voter -> machines.of(voter).isPresent());
         Configuration wanted = now.withVoters(next.stream().map(NodeId::text).toArray(String[]::new))
                 .retaining(retains && hasAll);
-        return wish("voters " + next + (wanted.retain() ? " retaining" : ""), replica -> replica.reconfigure(wanted));
+        return requested(
+                "voters " + next + (wanted.retain() ? " retaining" : ""), replica -> replica.reconfigure(wanted));
     }
 
     /** Replaces a member under its name: on the same machine, or on another one while the old one is only absent. */
-    private Optional<Wish> replace() {
+    private Optional<RequestedChange> replace() {
         Member old = random.chance(0.2) ? random.any(now.members()) : anyVoter();
         if (!canSpare(old)) {
             return Optional.empty();
@@ -199,9 +200,9 @@ final class MemberChanges {
         return Optional.of(replacement(old.id()));
     }
 
-    private Wish replacement(NodeId name) {
+    private RequestedChange replacement(NodeId name) {
         Configuration wanted = now.withReplaced(name.text()).retaining(false);
-        return wish("a replacement of " + name, replica -> replica.reconfigure(wanted));
+        return requested("a replacement of " + name, replica -> replica.reconfigure(wanted));
     }
 
     /** Prefers absent voters, as an operator does. */
@@ -227,49 +228,50 @@ final class MemberChanges {
 
     // Other changes
 
-    private Optional<Wish> learners() {
-        if (now.learners().size() < MOST_LEARNERS && random.chance(0.7)) {
+    private Optional<RequestedChange> learners() {
+        if (now.learners().size() < MAX_LEARNERS && random.chance(0.7)) {
             return Optional.of(learner(newcomer(), random.chance(0.5)));
         }
         return now.learners().stream()
                 .findFirst()
-                .map(learner -> wish("no learner " + learner.id(), replica -> replica.removeLearner(learner.id())));
+                .map(learner ->
+                        requested("no learner " + learner.id(), replica -> replica.removeLearner(learner.id())));
     }
 
-    private Wish learner(SimNode machine, boolean waits) {
-        return wish("learner " + machine.id, replica -> replica.addLearner(machine.id, waits));
+    private RequestedChange learner(SimNode machine, boolean waits) {
+        return requested("learner " + machine.id, replica -> replica.addLearner(machine.id, waits));
     }
 
-    private Optional<Wish> protocol() {
+    private Optional<RequestedChange> protocol() {
         String next = random.any(List.copyOf(cluster.world.protocols.keySet()));
         Configuration wanted =
                 now.withProtocol(next).withQuorums(Quorums.majority(now.voters().size()));
         return next.equals(now.protocol()) ? Optional.empty() : ifPossible("protocol " + next, wanted);
     }
 
-    private Optional<Wish> quorums() {
+    private Optional<RequestedChange> quorums() {
         int voters = now.voters().size();
         int accept = (int) random.between(1, voters);
         Quorums wanted = new Quorums(voters + 1 - accept, accept);
         return wanted.equals(now.quorums()) ? Optional.empty() : ifPossible(wanted.toString(), now.withQuorums(wanted));
     }
 
-    private Optional<Wish> ifPossible(String what, Configuration wanted) {
+    private Optional<RequestedChange> ifPossible(String what, Configuration wanted) {
         boolean isPossible =
                 cluster.world.protocols.get(wanted.protocol()).problems(wanted).isEmpty()
                         && SmallestQuorum.hasQuorum(
                                 wanted,
                                 voter -> !machines.present(List.of(voter)).isEmpty());
-        return isPossible ? Optional.of(wish(what, replica -> replica.reconfigure(wanted))) : Optional.empty();
+        return isPossible ? Optional.of(requested(what, replica -> replica.reconfigure(wanted))) : Optional.empty();
     }
 
-    private Optional<Wish> move() {
+    private Optional<RequestedChange> move() {
         SimNode machine = random.any(machines.present(now.members()));
         return canSpare(SimMachines.member(machine)) ? Optional.of(address(machines.move(machine))) : Optional.empty();
     }
 
     /** Repeats the change of an address that a fault has interrupted. */
-    Optional<Wish> forgottenMove(Configuration inForce, Randomness choices) {
+    Optional<RequestedChange> forgottenMove(Configuration inForce, Randomness choices) {
         begin(inForce, choices);
         return machines.all().stream()
                 .filter(machine -> machines.isPresent(machine) && SimMachines.isIn(now, machine))
@@ -278,15 +280,15 @@ final class MemberChanges {
                 .map(this::address);
     }
 
-    private Wish address(SimNode moved) {
+    private RequestedChange address(SimNode moved) {
         Member member = SimMachines.member(moved);
-        return wish(
+        return requested(
                 member.id() + " at " + moved.place, replica -> replica.updateAddress(member.id(), member.address()));
     }
 
-    private Wish wish(String what, Function<Replica<?>, Change> request) {
+    private RequestedChange requested(String what, Function<Replica<?>, Change> request) {
         String added = newcomers.isEmpty() ? "" : ", with " + SimMachines.places(newcomers);
-        return new Wish(what + added, List.copyOf(newcomers), request);
+        return new RequestedChange(what + added, List.copyOf(newcomers), request);
     }
 
     // New nodes

@@ -17,7 +17,7 @@ final class PartUsers {
     /** The users of a lost history get this time to notice it. */
     private static final long GRACE_MILLIS = 3_000;
 
-    private static final int MOST_LOCAL_USERS = 2;
+    private static final int MAX_LOCAL_USERS = 2;
 
     private final Life life;
     private final SimWorld world;
@@ -55,7 +55,7 @@ final class PartUsers {
         hosts.removeIf(host -> !runs(host));
         for (SimNode member : life.members()) {
             SimNode.Life host = member.life().orElseThrow();
-            if (hosts.size() < MOST_LOCAL_USERS && hosts.add(host)) {
+            if (hosts.size() < MAX_LOCAL_USERS && hosts.add(host)) {
                 add(host.replica, () -> runs(host));
             }
         }

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 /** An application with a remote client. Checks that no answer is older than what it had seen before it asked. */
 final class RemoteUser {
     /** A watch waits for at most so many further commands. */
-    static final int MOST_AWAITED = 4;
+    static final int MAX_AWAITED = 4;
 
     /** A watch for a number of commands. */
     private record Watch(CompletableFuture<View> answer, long count) {}
@@ -72,7 +72,7 @@ final class RemoteUser {
     /** The watches go on, except those that wait for more commands than the run may still have. */
     void lost(long kept) {
         seen = Math.min(seen, kept);
-        long reachable = cluster.world.applied.viewAt(kept).count() + MOST_AWAITED;
+        long reachable = cluster.world.applied.viewAt(kept).count() + MAX_AWAITED;
         watches.stream().filter(watch -> watch.count > reachable).forEach(watch -> watch.answer.cancel(false));
     }
 

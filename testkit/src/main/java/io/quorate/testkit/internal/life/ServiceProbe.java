@@ -38,8 +38,8 @@ final class ServiceProbe {
     }
 
     /** Returns false if the time is over before a condition is true. */
-    boolean runUntil(BooleanSupplier done, long mostMillis) {
-        long end = life.cluster.nowMillis() + mostMillis;
+    boolean runUntil(BooleanSupplier done, long maxMillis) {
+        long end = life.cluster.nowMillis() + maxMillis;
         while (!done.getAsBoolean() && life.cluster.nowMillis() < end) {
             propose();
             life.cluster.runFor(PAUSE_MILLIS);

@@ -38,7 +38,7 @@ public final class SimOperator implements Dialer.Conversation, Reception.Visitor
     }
 
     static AdminClient at(SimCluster cluster, String node, Duration limit) {
-        return new AdminClient((address, patience) -> new SimOperator(cluster, address), node, limit);
+        return new AdminClient((address, timeout) -> new SimOperator(cluster, address), node, limit);
     }
 
     @Override
@@ -52,8 +52,8 @@ public final class SimOperator implements Dialer.Conversation, Reception.Visitor
     }
 
     @Override
-    public Optional<ByteBuffer> hear(Duration patience) throws IOException {
-        cluster.runUntil(() -> !answers.isEmpty() || isBroken(), patience.toMillis());
+    public Optional<ByteBuffer> hear(Duration timeout) throws IOException {
+        cluster.runUntil(() -> !answers.isEmpty() || isBroken(), timeout.toMillis());
         if (answers.isEmpty() && isBroken()) {
             throw new IOException("the connection to " + place + " has ended");
         }

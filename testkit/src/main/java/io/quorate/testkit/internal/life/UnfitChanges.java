@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 /** Chooses a membership change of a {@link Life} and the nodes that will be unfit for it, and starts its new machines. */
 final class UnfitChanges {
-    private static final int MOST_VOTERS = 5;
-    private static final int MOST_NEWCOMERS = 3;
+    private static final int MAX_VOTERS = 5;
+    private static final int MAX_NEWCOMERS = 3;
 
     /**
      * A change that can be repeated after a refusal.
@@ -65,7 +65,7 @@ final class UnfitChanges {
     /** Returns a change whose new voters are all unfit. In most, no old voter stays. */
     Request withSeveralNewVoters() {
         List<SimNode> kept = random.some(voters, random.chance(0.3) ? 1 : 0);
-        List<SimNode> added = members.startNew(now, random, (int) random.between(2, MOST_VOTERS - kept.size()));
+        List<SimNode> added = members.startNew(now, random, (int) random.between(2, MAX_VOTERS - kept.size()));
         String[] names = names(kept, added);
         return new Request(
                 "several new voters",
@@ -79,11 +79,11 @@ final class UnfitChanges {
 
     private Request exchange(String way, int leaving) {
         List<SimNode> kept = random.some(voters, voters.size() - leaving);
-        return withNewVoters(way, kept, Math.min(leaving, MOST_NEWCOMERS), false);
+        return withNewVoters(way, kept, Math.min(leaving, MAX_NEWCOMERS), false);
     }
 
     private Optional<Request> grow() {
-        int room = Math.min(MOST_VOTERS - voters.size(), MOST_NEWCOMERS);
+        int room = Math.min(MAX_VOTERS - voters.size(), MAX_NEWCOMERS);
         return room > 0
                 ? Optional.of(withNewVoters("more voters", voters, (int) random.between(1, room), false))
                 : Optional.empty();
@@ -91,7 +91,7 @@ final class UnfitChanges {
 
     private Request promote() {
         int count = (int) random.between(1, 2);
-        List<SimNode> kept = random.some(voters, (int) random.below(Math.min(voters.size(), MOST_NEWCOMERS) + 1));
+        List<SimNode> kept = random.some(voters, (int) random.below(Math.min(voters.size(), MAX_NEWCOMERS) + 1));
         return withNewVoters("learners promoted", kept, count, true);
     }
 
@@ -171,9 +171,9 @@ final class UnfitChanges {
     }
 
     /** Returns as many voters as a quorum can do without, up to a limit. */
-    private List<SimNode> spare(int most) {
+    private List<SimNode> spare(int max) {
         int needed = Math.max(now.quorums().prepare(), now.quorums().accept());
-        return random.some(voters, Math.max(0, Math.min(most, voters.size() - needed)));
+        return random.some(voters, Math.max(0, Math.min(max, voters.size() - needed)));
     }
 
     private Optional<String> otherProtocol() {

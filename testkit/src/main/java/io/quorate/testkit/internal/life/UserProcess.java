@@ -69,7 +69,7 @@ public final class UserProcess<S> implements VirtualProcess<S> {
     }
 
     @Override
-    public void limitLeaps(long mostMillis) {
+    public void limitLeaps(long maxMillis) {
         // The clock never leaps.
     }
 
@@ -93,7 +93,7 @@ public final class UserProcess<S> implements VirtualProcess<S> {
     }
 
     @Override
-    public void await(BooleanSupplier done, long mostMillis) {
+    public void await(BooleanSupplier done, long maxMillis) {
         // The caller goes on, as after a timeout.
     }
 

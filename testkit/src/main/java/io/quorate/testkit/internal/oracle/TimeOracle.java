@@ -15,9 +15,9 @@ import java.util.TreeMap;
  */
 public final class TimeOracle {
     /** A lease may end early by this time, in milliseconds; see {@link Context#time}. */
-    private static final long MOST_EARLY = 50;
+    private static final long MAX_EARLY = 50;
     /** A date may be ahead of the true time by this many milliseconds, because all clocks differ a little. */
-    private static final long MOST_AHEAD = 1_000;
+    private static final long MAX_AHEAD = 1_000;
 
     private final SimClocks clocks;
     private final TreeMap<Long, Reading> readings = new TreeMap<>();
@@ -94,7 +94,7 @@ public final class TimeOracle {
                         || (before.getValue().time <= reading.time && !reading.date.isBefore(before.getValue().date)),
                 () -> "the time goes back from " + before + " to " + reading);
         Invariant.check(
-                trustsOneClock || reading.date.toEpochMilli() <= clocks.today() + MOST_AHEAD,
+                trustsOneClock || reading.date.toEpochMilli() <= clocks.today() + MAX_AHEAD,
                 () -> "a wrong clock moves the calendar to " + reading);
         checkLeases(command, reading.index, reading);
     }
@@ -103,7 +103,7 @@ public final class TimeOracle {
         long lead = reading.time - clocks.now();
         long earliest = slowest;
         Invariant.check(
-                earliest == Long.MAX_VALUE || lead <= earliest + MOST_EARLY,
+                earliest == Long.MAX_VALUE || lead <= earliest + MAX_EARLY,
                 () -> command + " is applied " + (lead - earliest) + " ms too early for the leases before it");
         Long begun = sent.get(command);
         if (begun != null) {

@@ -23,11 +23,11 @@ import java.util.function.BooleanSupplier;
  */
 public final class DirectoryTrouble {
     private static final String COPY = "elsewhere";
-    private static final int MOST_COMMANDS = 20;
+    private static final int MAX_COMMANDS = 20;
     /** Longer than the pause between two reports of a node. */
     private static final long REPORT_MILLIS = 600;
 
-    private static final long PATIENCE_MILLIS = 20 * Simulation.ELECTION_TIMEOUT_MILLIS;
+    private static final long TIMEOUT_MILLIS = 20 * Simulation.ELECTION_TIMEOUT_MILLIS;
 
     private final SimCluster cluster;
     private final Randomness random;
@@ -105,7 +105,7 @@ public final class DirectoryTrouble {
             cluster.crash(other);
         }
         long before = cluster.node(node).disk.last();
-        write(node, 1 + (int) random.below(MOST_COMMANDS));
+        write(node, 1 + (int) random.below(MAX_COMMANDS));
         until(
                 "the disk of " + node + " holds more than the image",
                 () -> cluster.node(node).disk.last() > before);
@@ -132,11 +132,11 @@ public final class DirectoryTrouble {
         Image image = image(node);
         cluster.restart(node);
         cluster.directories().startCopy(node, image, COPY);
-        write(node, 1 + (int) random.below(MOST_COMMANDS));
+        write(node, 1 + (int) random.below(MAX_COMMANDS));
         until("the copy of " + node + " is refused", () -> cluster.directories().isCopyRefused(COPY));
         neverTookPart(COPY);
         cluster.crash(node);
-        cluster.runFor(random.below(PATIENCE_MILLIS / 2));
+        cluster.runFor(random.below(TIMEOUT_MILLIS / 2));
         cluster.restart(node);
     }
 
@@ -153,6 +153,6 @@ public final class DirectoryTrouble {
     }
 
     private void until(String what, BooleanSupplier done) {
-        cluster.await(() -> what, done, PATIENCE_MILLIS);
+        cluster.await(() -> what, done, TIMEOUT_MILLIS);
     }
 }

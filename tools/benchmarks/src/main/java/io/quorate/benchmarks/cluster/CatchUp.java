@@ -38,7 +38,7 @@ public final class CatchUp implements AutoCloseable {
     private static final int VOTERS = 3;
     private static final int BATCH = 1 << 14;
     private static final int MEBIBYTE = 1 << 20;
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final String protocol;
     private final Backlog backlog;
@@ -188,7 +188,7 @@ public final class CatchUp implements AutoCloseable {
     private static Configuration done(Change change) {
         Change.Result result = change.result()
                 .toCompletableFuture()
-                .orTimeout(PATIENCE.toNanos(), TimeUnit.NANOSECONDS)
+                .orTimeout(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
                 .join();
         if (result instanceof Change.Result.Done done) {
             return done.configuration();
@@ -197,10 +197,10 @@ public final class CatchUp implements AutoCloseable {
     }
 
     private static void await(String problem, BooleanSupplier solved) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!solved.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
-                throw new IllegalStateException("after " + PATIENCE.toMinutes() + " minutes, " + problem);
+                throw new IllegalStateException("after " + TIMEOUT.toMinutes() + " minutes, " + problem);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
         }

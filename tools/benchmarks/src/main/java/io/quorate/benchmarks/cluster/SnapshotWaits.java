@@ -32,7 +32,7 @@ import java.util.function.UnaryOperator;
 public final class SnapshotWaits implements Closeable {
     private static final int RECORDS_PER_COMMAND = 1_000;
     private static final int LEASES = 100;
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     private final List<Replica<Table>> replicas = new ArrayList<>();
     private final AdminClient admin;
@@ -159,12 +159,12 @@ public final class SnapshotWaits implements Closeable {
     /** Starts three replicas in an empty directory. */
     public SnapshotWaits(Layout layout, String protocol, Path directory) throws IOException {
         List<NodeSpec> specs = NodeSpec.all(3, directory, true);
-        Quorates quorates = new Quorates(protocol).with("limits.deadline", PATIENCE.toSeconds() + "s");
+        Quorates quorates = new Quorates(protocol).with("limits.deadline", TIMEOUT.toSeconds() + "s");
         StateMachine<Table> machine = machine(layout);
         for (NodeSpec spec : specs) {
             replicas.add(quorates.start(spec, UnaryOperator.identity(), UnaryOperator.identity(), machine));
         }
-        admin = new AdminClient(new TcpDialer(), specs.get(0).address(1), PATIENCE);
+        admin = new AdminClient(new TcpDialer(), specs.get(0).address(1), TIMEOUT);
     }
 
     private static StateMachine<Table> machine(Layout layout) {

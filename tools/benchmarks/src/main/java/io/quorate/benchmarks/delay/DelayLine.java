@@ -8,21 +8,21 @@ import java.nio.ByteBuffer;
  */
 final class DelayLine {
     /** The limit on pieces under way. A piece is the content of one call of {@link #put}. */
-    static final int MOST_PIECES = 1 << 13;
+    static final int MAX_PIECES = 1 << 13;
 
     private final long delayNanos;
-    private final int mostBytes;
-    private final long[] dueTimes = new long[MOST_PIECES];
-    private final int[] lengths = new int[MOST_PIECES];
+    private final int maxBytes;
+    private final long[] dueTimes = new long[MAX_PIECES];
+    private final int[] lengths = new int[MAX_PIECES];
     private byte[] ring = new byte[1];
     private int firstByte;
     private int bytes;
     private int firstPiece;
     private int pieces;
 
-    DelayLine(long delayNanos, int mostBytes) {
+    DelayLine(long delayNanos, int maxBytes) {
         this.delayNanos = delayNanos;
-        this.mostBytes = mostBytes;
+        this.maxBytes = maxBytes;
     }
 
     boolean isEmpty() {
@@ -30,14 +30,14 @@ final class DelayLine {
     }
 
     boolean hasRoomFor(int length) {
-        return pieces < MOST_PIECES && length <= mostBytes - bytes;
+        return pieces < MAX_PIECES && length <= maxBytes - bytes;
     }
 
     /** Adds the remaining bytes of a buffer, for which there must be room. An empty piece also waits for its time. */
     void put(ByteBuffer piece, long now) {
         int length = piece.remaining();
         if (bytes + length > ring.length) {
-            byte[] larger = new byte[Math.min(mostBytes, 2 * (bytes + length))];
+            byte[] larger = new byte[Math.min(maxBytes, 2 * (bytes + length))];
             copyTo(ByteBuffer.wrap(larger), bytes);
             ring = larger;
             firstByte = 0;
@@ -46,7 +46,7 @@ final class DelayLine {
         int beforeWrap = Math.min(length, ring.length - end);
         piece.get(ring, end, beforeWrap).get(ring, 0, length - beforeWrap);
         bytes += length;
-        int slot = (firstPiece + pieces++) % MOST_PIECES;
+        int slot = (firstPiece + pieces++) % MAX_PIECES;
         dueTimes[slot] = now + delayNanos;
         lengths[slot] = length;
     }
@@ -63,7 +63,7 @@ final class DelayLine {
             copyTo(target, length);
             firstByte = (firstByte + length) % ring.length;
             bytes -= length;
-            firstPiece = (firstPiece + 1) % MOST_PIECES;
+            firstPiece = (firstPiece + 1) % MAX_PIECES;
             pieces--;
         }
     }

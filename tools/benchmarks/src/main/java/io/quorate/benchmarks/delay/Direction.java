@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
  */
 final class Direction {
     /** The limit on bytes under way. Above it, the sender feels backpressure. It allows 320 MiB/s at a delay of 100 ms. */
-    private static final int MOST_BYTES = 32 << 20;
+    private static final int MAX_BYTES = 32 << 20;
 
     private static final int BUFFER = 64 << 10;
 
@@ -26,7 +26,7 @@ final class Direction {
     private boolean ended;
 
     Direction(long delayNanos, LongSupplier clock) {
-        this.line = new DelayLine(delayNanos, MOST_BYTES);
+        this.line = new DelayLine(delayNanos, MAX_BYTES);
         this.clock = clock;
     }
 

@@ -25,7 +25,7 @@ public final class Failover {
     /** The fault comes at a random time within this span, so that it is not in step with the heartbeats. */
     private static final int SPREAD_MILLIS = 500;
 
-    private static final int MOST_WARMUPS = 30;
+    private static final int MAX_WARMUPS = 30;
 
     private final Candidate candidate;
     private final List<NodeSpec> specs;
@@ -77,7 +77,7 @@ public final class Failover {
 
     /** Writes until all replicas apply commands under one leader, and returns that leader. */
     private Node warmUp(Duration warmup) {
-        for (int i = 0; i < MOST_WARMUPS; i++) {
+        for (int i = 0; i < MAX_WARMUPS; i++) {
             Node leader = Cluster.awaitLeader(this::leader);
             client.ifPresent(Connection::close);
             client = candidate.connectToAll(specs.get(entry(leader)), specs);
@@ -87,7 +87,7 @@ public final class Failover {
             }
         }
         throw new IllegalStateException(
-                "not all replicas applied commands under one leader in " + MOST_WARMUPS + " warm-ups; raise --warmup");
+                "not all replicas applied commands under one leader in " + MAX_WARMUPS + " warm-ups; raise --warmup");
     }
 
     private Optional<Node> leader() {

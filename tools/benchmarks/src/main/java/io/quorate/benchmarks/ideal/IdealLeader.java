@@ -36,7 +36,7 @@ final class IdealLeader implements Node {
     private final HashState state = new HashState();
     private final List<Socket> followers = new CopyOnWriteArrayList<>();
     private final LongAdder messages = new LongAdder();
-    private final ByteBuffer gathered = ByteBuffer.allocate(BUFFER);
+    private final ByteBuffer batched = ByteBuffer.allocate(BUFFER);
     private final BlockingQueue<ByteBuffer> unwritten = new LinkedBlockingQueue<>();
     /** The position after the last command of each node's disk. It also guards the pending commands. */
     private final long[] durable;
@@ -95,10 +95,10 @@ final class IdealLeader implements Node {
     @Override
     public void submit(byte[] command, Completion completion) {
         int size = Integer.BYTES + command.length;
-        if (gathered.remaining() < size) {
+        if (batched.remaining() < size) {
             flush();
         }
-        gathered.putInt(command.length).put(command);
+        batched.putInt(command.length).put(command);
         newest += size;
         synchronized (durable) {
             pending.add(new Pending(ByteBuffer.wrap(command), completion, newest));
@@ -107,11 +107,11 @@ final class IdealLeader implements Node {
 
     @Override
     public void flush() {
-        if (gathered.position() == 0) {
+        if (batched.position() == 0) {
             return;
         }
-        byte[] batch = Arrays.copyOf(gathered.array(), gathered.position());
-        gathered.clear();
+        byte[] batch = Arrays.copyOf(batched.array(), batched.position());
+        batched.clear();
         try {
             for (Socket follower : followers) {
                 follower.getOutputStream().write(batch);

@@ -37,7 +37,7 @@ public final class GroupsProcess {
     static final String IDLE = "idle ";
     static final String HOLDINGS = "holdings";
 
-    private static final Duration PATIENCE = Duration.ofMinutes(4);
+    private static final Duration TIMEOUT = Duration.ofMinutes(4);
     private static final double MIB = 1 << 20;
 
     private final List<Replica<HashMachine>> replicas = new ArrayList<>();
@@ -100,7 +100,7 @@ public final class GroupsProcess {
     }
 
     private String awaitService() {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         for (Replica<HashMachine> replica : replicas) {
             while (!replica.status().canServe()) {
                 if (System.nanoTime() - end > 0) {

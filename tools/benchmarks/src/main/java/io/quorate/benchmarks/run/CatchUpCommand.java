@@ -23,8 +23,8 @@ import picocli.CommandLine.Spec;
         description = "Adds a node to three idle voters, and measures the time until it has caught up and until it"
                 + " votes: once from the log, and once from a snapshot.")
 final class CatchUpCommand implements Callable<Integer> {
-    private static final int MOST_ENTRIES = 5_000_000;
-    private static final int MOST_MEBIBYTES = 4096;
+    private static final int MAX_ENTRIES = 5_000_000;
+    private static final int MAX_MEBIBYTES = 4096;
     private static final int WARMUP_ENTRIES = 100_000;
 
     @Option(
@@ -93,11 +93,11 @@ final class CatchUpCommand implements Callable<Integer> {
         protocols.forEach(
                 name -> UsageException.check(known.contains(name), Candidates.unknown("protocol", name, known)));
         UsageException.check(
-                entries >= 1 && entries <= MOST_ENTRIES,
-                "--entries must be from 1 to " + MOST_ENTRIES + ", not " + entries);
+                entries >= 1 && entries <= MAX_ENTRIES,
+                "--entries must be from 1 to " + MAX_ENTRIES + ", not " + entries);
         UsageException.check(
-                mebibytes >= 1 && mebibytes <= MOST_MEBIBYTES,
-                "--snapshot-mib must be from 1 to " + MOST_MEBIBYTES + ", not " + mebibytes);
+                mebibytes >= 1 && mebibytes <= MAX_MEBIBYTES,
+                "--snapshot-mib must be from 1 to " + MAX_MEBIBYTES + ", not " + mebibytes);
         UsageException.check(rounds > 0, "--rounds must be 1 or more, not " + rounds);
     }
 

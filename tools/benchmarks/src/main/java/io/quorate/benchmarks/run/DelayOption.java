@@ -14,9 +14,9 @@ final class DelayOption implements ITypeConverter<Duration> {
     private static final Map<String, Integer> DIGITS_TO_NANOS = Map.of("us", 3, "ms", 6, "s", 9);
 
     /** The timer of the system is late by about this much. */
-    private static final BigDecimal LEAST_NANOS = BigDecimal.valueOf(100_000);
+    private static final BigDecimal MIN_NANOS = BigDecimal.valueOf(100_000);
 
-    private static final BigDecimal MOST_NANOS = BigDecimal.valueOf(1_000_000_000);
+    private static final BigDecimal MAX_NANOS = BigDecimal.valueOf(1_000_000_000);
 
     @Override
     public Duration convert(String text) {
@@ -29,7 +29,7 @@ final class DelayOption implements ITypeConverter<Duration> {
                     "'" + text + "' is not a delay; write a number with the unit us, ms or s, such as 20ms or 0.5ms");
         }
         BigDecimal nanos = new BigDecimal(form.group(1)).movePointRight(DIGITS_TO_NANOS.get(form.group(2)));
-        if (nanos.signum() != 0 && (nanos.compareTo(LEAST_NANOS) < 0 || nanos.compareTo(MOST_NANOS) > 0)) {
+        if (nanos.signum() != 0 && (nanos.compareTo(MIN_NANOS) < 0 || nanos.compareTo(MAX_NANOS) > 0)) {
             throw new TypeConversionException(
                     "'" + text + "' is out of range; choose a one-way delay from 0.1ms to 1s, or 0 for none");
         }

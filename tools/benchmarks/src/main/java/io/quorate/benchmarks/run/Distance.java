@@ -25,13 +25,13 @@ final class Distance {
         int toReplica = name.endsWith(Candidate.REMOTE) ? 1 : 0;
         int toLeader = name.contains(Candidate.FOLLOWER) && cell.replicas() > 3 ? 1 : 0;
         int toMajority = cell.replicas() > 1 ? 1 : 0;
-        double leastSeconds =
+        double minSeconds =
                 (toReplica + toLeader + toMajority) * 2L * cell.delay().toNanos() / 1e9;
-        if (leastSeconds == 0 || load.kind() == Load.Kind.OPEN) {
+        if (minSeconds == 0 || load.kind() == Load.Kind.OPEN) {
             return measurement;
         }
         Map<String, Double> figures = new LinkedHashMap<>(measurement.figures());
-        figures.put(SHARE, measurement.figure(Measurement.OPS) * leastSeconds / load.amount());
+        figures.put(SHARE, measurement.figure(Measurement.OPS) * minSeconds / load.amount());
         return new Measurement(load, figures);
     }
 }

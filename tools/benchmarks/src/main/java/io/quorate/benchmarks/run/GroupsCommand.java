@@ -29,9 +29,9 @@ import picocli.CommandLine.Spec;
                 + " group and on all.")
 final class GroupsCommand implements Callable<Integer> {
     /** The replicas and their log caches must fit into the heap that the launcher gives. */
-    private static final int MOST_GROUPS = 64;
+    private static final int MAX_GROUPS = 64;
 
-    private static final int MOST_COMMANDS = 200_000;
+    private static final int MAX_COMMANDS = 200_000;
 
     private static final String PROCESS_HEAP = "512m";
 
@@ -68,10 +68,10 @@ final class GroupsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         UsageException.check(
-                groups >= 2 && groups <= MOST_GROUPS, "--groups must be from 2 to " + MOST_GROUPS + ", not " + groups);
+                groups >= 2 && groups <= MAX_GROUPS, "--groups must be from 2 to " + MAX_GROUPS + ", not " + groups);
         UsageException.check(
-                commands >= 1 && commands <= MOST_COMMANDS,
-                "--commands must be from 1 to " + MOST_COMMANDS + ", not " + commands);
+                commands >= 1 && commands <= MAX_COMMANDS,
+                "--commands must be from 1 to " + MAX_COMMANDS + ", not " + commands);
         Mistakes.checkSeconds(seconds);
         return processes
                 ? cluster.measure(GroupProcesses::new, this::measureProcesses)

@@ -26,7 +26,7 @@ public final class ScalingTrial {
     /** The number of outstanding commands, in all groups together. */
     public static final int WINDOW = 256;
 
-    private static final long PATIENCE_MILLIS = 600_000;
+    private static final long TIMEOUT_MILLIS = 600_000;
 
     /**
      * The speed of each machine.
@@ -141,7 +141,7 @@ public final class ScalingTrial {
     /** Runs all clusters, because they share the scheduler. */
     private void runUntil(BooleanSupplier condition) {
         boolean isReached =
-                clusters.get(0).runUntil(() -> failure.isPresent() || condition.getAsBoolean(), PATIENCE_MILLIS);
+                clusters.get(0).runUntil(() -> failure.isPresent() || condition.getAsBoolean(), TIMEOUT_MILLIS);
         if (!isReached || failure.isPresent()) {
             throw new IllegalStateException("the simulated groups have stopped after " + done() + " commands: "
                     + failure.map(String::valueOf).orElse("no progress"));

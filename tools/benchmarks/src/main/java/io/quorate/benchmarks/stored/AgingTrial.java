@@ -34,7 +34,7 @@ import java.util.function.BooleanSupplier;
 public final class AgingTrial implements AutoCloseable {
     private static final int IN_FLIGHT = 1_000;
     private static final int STEPS_PER_LOCK = 100;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String APPLIER = "n1-applier";
     /** The replicas' threads, and the one that starts them and proposes. */
     private static final String ALL = "n\\d+-.*|main";
@@ -98,7 +98,7 @@ public final class AgingTrial implements AutoCloseable {
                 for (long last = Math.min(end, steps + IN_FLIGHT); steps < last; steps++) {
                     open.add(replica.propose(Recipes.step(steps)).thenAccept(Outcome::orThrow));
                     if (steps % STEPS_PER_LOCK == 0) {
-                        open.add(locks.lock("job/" + steps).request(PATIENCE).thenAcceptAsync(Lease::close));
+                        open.add(locks.lock("job/" + steps).request(TIMEOUT).thenAcceptAsync(Lease::close));
                     }
                 }
                 open.forEach(CompletableFuture::join);
@@ -108,7 +108,7 @@ public final class AgingTrial implements AutoCloseable {
 
     /** Runs the routine operations. */
     private void operate() throws IOException {
-        AdminClient admin = new AdminClient(new TcpDialer(), address, PATIENCE);
+        AdminClient admin = new AdminClient(new TcpDialer(), address, TIMEOUT);
         if (!admin.check().isComplete()) {
             throw new IOException("a check has no digest after " + steps + " steps");
         }
@@ -175,8 +175,8 @@ public final class AgingTrial implements AutoCloseable {
     private static void await(BooleanSupplier condition) {
         long begin = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - begin > PATIENCE.toNanos()) {
-                throw new IllegalStateException("a node does not serve after " + PATIENCE.toSeconds() + " s");
+            if (System.nanoTime() - begin > TIMEOUT.toNanos()) {
+                throw new IllegalStateException("a node does not serve after " + TIMEOUT.toSeconds() + " s");
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
         }

@@ -230,21 +230,21 @@ public final class BusyTrial {
     private String retriesAfterStall() throws IOException, InterruptedException {
         NodeHandle leader = cluster.leader();
         Duration stall = round.multipliedBy(4).dividedBy(5);
-        Duration patience = round.multipliedBy(3);
+        Duration timeout = round.multipliedBy(3);
         try (Client<Table> heavy = cluster.connect(leader, round.plus(settings.limit()));
                 var clients = new RetryingClients(RETRYING_CLIENTS, () -> cluster.connect(leader, USUAL_DEADLINE));
                 Flow requests = Flow.atRate(RATE_OF_RETRYING_CLIENTS, () -> clients.propose(RETRIED_COMMAND))) {
             Thread.sleep(round.dividedBy(2).toMillis());
             long endOfStall = System.nanoTime() + stall.toNanos();
             var stalled = heavy.propose(new Rows.Stall(stall.toMillis()));
-            Thread.sleep(stall.plus(patience).toMillis());
+            Thread.sleep(stall.plus(timeout).toMillis());
             requests.cut();
             Thread.sleep(round.toMillis());
             Period last = requests.cut();
             double seconds = clients.secondsOfFailuresSince(endOfStall);
             return text(
                     "%s %.1f s after the stall; in the last %.1f s, %,d of %,d requests failed, p99 %,.0f ms; the stall is %s",
-                    seconds * 1e3 < patience.toMillis() ? "all are answered again" : "NO RECOVERY",
+                    seconds * 1e3 < timeout.toMillis() ? "all are answered again" : "NO RECOVERY",
                     seconds,
                     last.seconds(),
                     last.failed(),

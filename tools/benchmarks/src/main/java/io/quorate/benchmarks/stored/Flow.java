@@ -14,11 +14,11 @@ import org.HdrHistogram.Histogram;
 
 /** Repeats a call, at a fixed rate or with a fixed number open, and counts the outcomes. */
 final class Flow implements AutoCloseable {
-    private static final long PATIENCE_SECONDS = 120;
+    private static final long TIMEOUT_SECONDS = 120;
 
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final Supplier<CompletableFuture<Outcome<Long>>> call;
-    private final int mostOpen;
+    private final int maxOpen;
     private final Semaphore room;
     private Map<Class<?>, Long> outcomes = new HashMap<>();
     private Histogram micros = new Histogram(3);
@@ -48,10 +48,10 @@ final class Flow implements AutoCloseable {
     }
 
     /** Begins a call after each pause, unless the given number is open. */
-    Flow(long pauseNanos, int mostOpen, Supplier<CompletableFuture<Outcome<Long>>> call) {
+    Flow(long pauseNanos, int maxOpen, Supplier<CompletableFuture<Outcome<Long>>> call) {
         this.call = call;
-        this.mostOpen = mostOpen;
-        room = new Semaphore(mostOpen);
+        this.maxOpen = maxOpen;
+        room = new Semaphore(maxOpen);
         var unused = thread.scheduleAtFixedRate(this::begin, 0, Math.max(1, pauseNanos), TimeUnit.NANOSECONDS);
     }
 
@@ -85,8 +85,8 @@ final class Flow implements AutoCloseable {
     /** Begins no more calls, waits for the open ones, and returns the last period. */
     Period finish() throws IOException, InterruptedException {
         thread.shutdown();
-        if (!thread.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS)
-                || !room.tryAcquire(mostOpen, PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        if (!thread.awaitTermination(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                || !room.tryAcquire(maxOpen, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new IOException("calls have no outcome long after their deadline");
         }
         return cut();

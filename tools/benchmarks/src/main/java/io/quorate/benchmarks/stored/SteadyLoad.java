@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 /** Proposes commands at a fixed rate through a remote client, and notes how they end. */
 final class SteadyLoad implements AutoCloseable {
     /** Far more than the deadline of a command. */
-    private static final long PATIENCE_SECONDS = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final SplittableRandom random = new SplittableRandom();
@@ -61,7 +61,7 @@ final class SteadyLoad implements AutoCloseable {
     /** Waits until the commands of one more second are decided. */
     void runForASecond() throws IOException, InterruptedException {
         decided.drainPermits();
-        if (!decided.tryAcquire(settings.rate(), PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        if (!decided.tryAcquire(settings.rate(), TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new IOException("the cluster decides too few commands: " + client.health());
         }
     }
@@ -69,8 +69,8 @@ final class SteadyLoad implements AutoCloseable {
     /** Ends the load, waits for all outcomes, and describes them. */
     String finish() throws IOException, InterruptedException {
         timer.shutdown();
-        if (!timer.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS)
-                || !ended.tryAcquire(proposed, PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        if (!timer.awaitTermination(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                || !ended.tryAcquire(proposed, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new IOException("commands have no outcome long after their deadline: " + client.health());
         }
         return proposed == 0 ? "without load" : describe();

@@ -38,7 +38,7 @@ public final class StoredTrial implements AutoCloseable {
      * @param round the duration of one measurement of the throughput
      * @param rate the commands per second in all steps that do not measure the throughput
      * @param limit the longest time for one operation
-     * @param leastAlone the least number of commands that each database applies alone in a round
+     * @param minAlone the least number of commands that each database applies alone in a round
      * @param maxWarmUp the longest time for which the replicas repeat a round that is not warm
      */
     public record Settings(
@@ -49,14 +49,14 @@ public final class StoredTrial implements AutoCloseable {
             Duration round,
             int rate,
             Duration limit,
-            int leastAlone,
+            int minAlone,
             Duration maxWarmUp) {
         /**
          * Returns the number of commands for each database alone. A short run would leave its compactions to the replicas. The
          * number is also the seed of the rows, so it differs between the rounds, or a round would find its rows in the cache.
          */
         long commandsAlone(double replicatedPerSecond, int number) {
-            return Math.max(leastAlone, Math.round(replicatedPerSecond * round.toMillis() / 1000)) + number;
+            return Math.max(minAlone, Math.round(replicatedPerSecond * round.toMillis() / 1000)) + number;
         }
 
         long rows() {

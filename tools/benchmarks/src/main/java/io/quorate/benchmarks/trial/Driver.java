@@ -21,7 +21,7 @@ public final class Driver {
     /**
      * The most outstanding commands in an open loop. Later commands wait to be sent, and their times include this wait.
      */
-    static final int MOST_OUTSTANDING = 1 << 15;
+    static final int MAX_OUTSTANDING = 1 << 15;
 
     private static final long LONGEST_MICROS = TimeUnit.MINUTES.toMicros(2);
     private static final long LOST_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -226,7 +226,7 @@ public final class Driver {
     public Outcome open(double perSecond, long nanos) {
         double gap = 1e9 / perSecond;
         long all = (long) Math.ceil(nanos / gap);
-        run = new Run(MOST_OUTSTANDING);
+        run = new Run(MAX_OUTSTANDING);
         long begin = run.begin;
         long now = begin;
         while (now - begin < nanos && awaitRoom(1)) {
@@ -261,14 +261,14 @@ public final class Driver {
         if (run.room() >= room) {
             return true;
         }
-        long patience = clock.getAsLong() + LOST_NANOS;
+        long timeout = clock.getAsLong() + LOST_NANOS;
         while (run.room() < room) {
             sleeping = true;
             if (run.room() < room) {
-                LockSupport.parkNanos(this, patience - clock.getAsLong());
+                LockSupport.parkNanos(this, timeout - clock.getAsLong());
             }
             sleeping = false;
-            if (run.room() < room && clock.getAsLong() - patience > 0) {
+            if (run.room() < room && clock.getAsLong() - timeout > 0) {
                 failed += run.begun - run.ended.getAndSet(run.begun);
                 remember("no answer for a minute");
                 unanswered = true;

@@ -21,18 +21,18 @@ import java.util.function.Consumer;
  * count.
  */
 public final class Trial {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int WARMUP_STEPS = 12;
 
     private final Cluster cluster;
     private final Driver driver;
     private final long warmupNanos;
     private final long nanos;
-    private final long patienceNanos;
+    private final long timeoutNanos;
     private final List<Measurement> measured = new ArrayList<>();
     private final Map<Load, String> voids = new LinkedHashMap<>();
     private Duration maxWarmup = Duration.ZERO;
-    private double most;
+    private double max;
 
     /**
      * The results of a trial.
@@ -52,11 +52,11 @@ public final class Trial {
      * @param nanos the duration of each load
      */
     public Trial(Cluster cluster, int payload, long warmupNanos, long nanos) {
-        this(cluster, new Driver(cluster.target(), payload), warmupNanos, nanos, PATIENCE_NANOS);
+        this(cluster, new Driver(cluster.target(), payload), warmupNanos, nanos, TIMEOUT_NANOS);
     }
 
-    Trial(Cluster cluster, Driver driver, long warmupNanos, long nanos, long patienceNanos) {
-        this.patienceNanos = patienceNanos;
+    Trial(Cluster cluster, Driver driver, long warmupNanos, long nanos, long timeoutNanos) {
+        this.timeoutNanos = timeoutNanos;
         this.cluster = cluster;
         this.driver = driver;
         this.warmupNanos = warmupNanos;
@@ -142,7 +142,7 @@ public final class Trial {
         if (driver.unanswered()) {
             return discard(load, "not run, because an earlier load got no answer");
         }
-        if (load.kind() == Load.Kind.OPEN && most == 0) {
+        if (load.kind() == Load.Kind.OPEN && max == 0) {
             return discard(load, "the rate is unknown, because no closed loop was valid");
         }
         long sent = driver.sent();
@@ -161,7 +161,7 @@ public final class Trial {
         }
         Measurement measurement = result.get();
         double perSecond = measurement.figure(Measurement.OPS);
-        most = load.kind() == Load.Kind.CLOSED ? Math.max(most, perSecond) : most;
+        max = load.kind() == Load.Kind.CLOSED ? Math.max(max, perSecond) : max;
         measured.add(measurement);
         return String.format(
                 Locale.ROOT,
@@ -195,7 +195,7 @@ public final class Trial {
     private Driver.Outcome run(Load load, long length) {
         return switch (load.kind()) {
             case CLOSED -> driver.closed(load.amount(), length);
-            case OPEN -> driver.open(Math.max(1, most * load.amount() / 100), length);
+            case OPEN -> driver.open(Math.max(1, max * load.amount() / 100), length);
             case READS -> driver.reads(load.amount(), length);
         };
     }
@@ -206,7 +206,7 @@ public final class Trial {
      */
     private void check() {
         List<Node.State> states = cluster.states();
-        long end = System.nanoTime() + patienceNanos;
+        long end = System.nanoTime() + timeoutNanos;
         while (!agree(states) && System.nanoTime() - end < 0) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
             states = cluster.states();

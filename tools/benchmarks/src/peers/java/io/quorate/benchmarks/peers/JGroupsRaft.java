@@ -80,7 +80,7 @@ public sealed class JGroupsRaft implements Candidate {
     }
 
     private static final class Member implements Node, StateMachine {
-        private static final int MOST_WAITING = 1 << 16;
+        private static final int MAX_WAITING = 1 << 16;
         private static final int CACHE_BYTES = 16 << 20;
         private static final int VERIFY_MILLIS = 1500;
         private static final Options NO_RESULT = Options.create(true);
@@ -107,7 +107,7 @@ public sealed class JGroupsRaft implements Candidate {
                     .logPrefix(spec.directory().resolve("log").toString())
                     .logUseFsync(spec.durable());
             // By default, jgroups-raft refuses a command if 9,182 others are waiting. The other candidates let it wait.
-            protocol.setValue("processing_queue_max_size", MOST_WAITING);
+            protocol.setValue("processing_queue_max_size", MAX_WAITING);
             List<Protocol> stack = new ArrayList<>(List.of(
                     tcp,
                     ping,

@@ -80,10 +80,10 @@ class CostsTest {
         // Measured for all three replicas together: loop 550 to 705 (with the 480 bytes of the entry itself), writer 38
         // to 46, applier 105: one small object for each command. The loop also does the transport's work. Late
         // compilation only increases these values.
-        assertThat(least(measured, "allocated_loop_per_op", TICK_BYTES, RECORD_BYTES))
+        assertThat(min(measured, "allocated_loop_per_op", TICK_BYTES, RECORD_BYTES))
                 .isLessThan(800);
-        assertThat(least(measured, "allocated_writer_per_op", 0, 0)).isLessThan(90);
-        assertThat(least(measured, "allocated_applier_per_op", 0, 0)).isLessThan(180);
+        assertThat(min(measured, "allocated_writer_per_op", 0, 0)).isLessThan(90);
+        assertThat(min(measured, "allocated_applier_per_op", 0, 0)).isLessThan(180);
     }
 
     /** Each bound has a part for the command, and a part for the ticks in its time. So it holds on slow disks, too. */
@@ -105,7 +105,7 @@ class CostsTest {
     }
 
     /** Returns the lowest value of the measurements with the largest window, without the parts for the ticks and TLS. */
-    private static double least(List<Measurement> measured, String figure, int perTick, int perFrame) {
+    private static double min(List<Measurement> measured, String figure, int perTick, int perFrame) {
         return measured.stream()
                 .skip(2)
                 .mapToDouble(
@@ -150,13 +150,13 @@ class CostsTest {
                         .withoutPath("ahead"));
         try (LocalCluster cluster = LocalCluster.start(small, 3, directory, true)) {
             Driver driver = new Driver(cluster.target(), 4096);
-            long most = 0;
+            long max = 0;
             while (driver.sent() < SENT_COMMANDS) {
                 driver.closed(WINDOW, TimeUnit.MILLISECONDS.toNanos(200));
-                most = Math.max(most, Heap.liveBytes());
+                max = Math.max(max, Heap.liveBytes());
             }
             // Measured: 28 to 40 MB, including the classes of this test.
-            assertThat(most).isLessThan(LIVE_BYTES);
+            assertThat(max).isLessThan(LIVE_BYTES);
             Map<Counter, Long> peaks = cluster.counts();
             // Each bound adds the configured limits. PEAK_PENDING: the outstanding commands. PEAK_TAIL: the kept tail
             // and the bytes that may be ahead of the disk. PEAK_INBOX and PEAK_QUEUE: the bytes that may be ahead of

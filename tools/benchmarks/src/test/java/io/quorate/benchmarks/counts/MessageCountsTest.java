@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Checks the exact number of protocol messages. If a number changes, the protocol has changed. */
 @Tag("slow")
 class MessageCountsTest {
-    private static final int PATIENCE_TICKS = 2000;
+    private static final int TIMEOUT_TICKS = 2000;
 
     /** A cluster of protocol cores that counts the delivered messages by type. */
     private static final class Counting {
@@ -24,7 +24,7 @@ class MessageCountsTest {
 
         Counting(String protocol, int nodes) {
             cores = CoreCluster.of(new Quorates(protocol).factory(), nodes, 1);
-            cores.runUntil(() -> cores.leader().isPresent(), PATIENCE_TICKS);
+            cores.runUntil(() -> cores.leader().isPresent(), TIMEOUT_TICKS);
             cores.run(20);
         }
 
@@ -82,7 +82,7 @@ class MessageCountsTest {
         cluster.deliverAll();
         cluster.delivered.clear();
         cluster.cores.crash(old);
-        for (int i = 0; i < PATIENCE_TICKS && !cluster.hasLeaderOtherThan(old); i++) {
+        for (int i = 0; i < TIMEOUT_TICKS && !cluster.hasLeaderOtherThan(old); i++) {
             cluster.cores.tickAll(1);
             cluster.deliverAll();
         }

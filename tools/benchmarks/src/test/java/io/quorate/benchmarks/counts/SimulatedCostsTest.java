@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Counts the costs of whole replicas in the simulator. The same seed gives the same counts on every machine. */
 @Tag("slow")
 class SimulatedCostsTest {
-    private static final long PATIENCE_MILLIS = 60_000;
+    private static final long TIMEOUT_MILLIS = 60_000;
     private static final int SEEDS = 20;
     private static final int WINDOW = 32;
     private static final int SAMPLES = 3_000;
@@ -50,7 +50,7 @@ class SimulatedCostsTest {
                             "seed"))
                     .recorded();
             cluster = new SimCluster(setup);
-            assertThat(cluster.runUntil(cluster::converged, PATIENCE_MILLIS)).isTrue();
+            assertThat(cluster.runUntil(cluster::converged, TIMEOUT_MILLIS)).isTrue();
             cluster.runFor(SETTLED_MILLIS);
         }
 
@@ -87,7 +87,7 @@ class SimulatedCostsTest {
         /** Returns the costs of the next commands while the load continues. */
         Costs costsOf(long commands) {
             Costs before = costs();
-            assertThat(cluster.runUntil(() -> done >= before.commands + commands, PATIENCE_MILLIS))
+            assertThat(cluster.runUntil(() -> done >= before.commands + commands, TIMEOUT_MILLIS))
                     .isTrue();
             return costs().minus(before);
         }
@@ -150,7 +150,7 @@ class SimulatedCostsTest {
         }
     }
 
-    /** Measured: 4.5 frames and 2.2 ms. Without gathering: 4.8 to 5.1 frames. If it ends too late: 3.3 ms or more. */
+    /** Measured: 4.5 frames and 2.2 ms. Without batching: 4.8 to 5.1 frames. If it ends too late: 3.3 ms or more. */
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
     void clientsThatBeginAtDifferentTimesShareTheirBatchesAndWaitForNoTick(String protocol) {
@@ -195,7 +195,7 @@ class SimulatedCostsTest {
     /** A follower without clients learns of a decision with the next command. A tick has about six commands. */
     @ParameterizedTest
     @CsvSource({"none, 4", "command, 0.75", "read, 0.45", "question, 0.75", "subscription, 0.45"})
-    void aFollowerWithWaitingClientsKeepsUpWithABusyLeader(String client, double mostEntries) {
+    void aFollowerWithWaitingClientsKeepsUpWithABusyLeader(String client, double maxEntries) {
         Counting counting = new Counting("raft", SimSetup.SEED_WITHOUT_SUBSCRIBERS);
         Replica<Ledger> leader = counting.cluster.replica(counting.leader()).orElseThrow();
         Replica<Ledger> follower = counting.cluster.replica(counting.follower()).orElseThrow();
@@ -215,7 +215,7 @@ class SimulatedCostsTest {
         }
         assertThat(lag / SAMPLES)
                 .as("decided entries that the follower has not applied")
-                .isLessThan(mostEntries);
+                .isLessThan(maxEntries);
     }
 
     private static void readOn(Replica<Ledger> replica) {
@@ -239,7 +239,7 @@ class SimulatedCostsTest {
         List<Operation> asked = Stream.generate(() -> counting.cluster.read(counting.follower()))
                 .limit(reads)
                 .toList();
-        assertThat(counting.cluster.runUntil(() -> asked.stream().allMatch(Operation::isDecided), PATIENCE_MILLIS))
+        assertThat(counting.cluster.runUntil(() -> asked.stream().allMatch(Operation::isDecided), TIMEOUT_MILLIS))
                 .isTrue();
         assertThat(counting.traced("ReadIndexRequest")).isEqualTo(1);
         assertThat(counting.traced("ReadAnswer")).isEqualTo(1);

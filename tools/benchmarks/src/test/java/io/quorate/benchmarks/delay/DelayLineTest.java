@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 
 class DelayLineTest {
     private static final long DELAY = 500_000;
-    private static final int MOST_BYTES = 10_000;
+    private static final int MAX_BYTES = 10_000;
 
-    private final DelayLine line = new DelayLine(DELAY, MOST_BYTES);
+    private final DelayLine line = new DelayLine(DELAY, MAX_BYTES);
 
     private byte[] take(int room, long now) {
         ByteBuffer target = ByteBuffer.allocate(room);
@@ -44,23 +44,23 @@ class DelayLineTest {
                 line.put(ByteBuffer.wrap(sent, offset, length), now);
                 offset += length;
             }
-            received.put(take(random.nextInt(MOST_BYTES), now));
+            received.put(take(random.nextInt(MAX_BYTES), now));
         }
         assertThat(received.array()).isEqualTo(sent);
     }
 
     @Test
     void theBytesUnderWayAreBounded() {
-        line.put(ByteBuffer.allocate(MOST_BYTES - 1), 0);
+        line.put(ByteBuffer.allocate(MAX_BYTES - 1), 0);
         assertThat(line.hasRoomFor(1)).isTrue();
         assertThat(line.hasRoomFor(2)).isFalse();
-        assertThat(take(MOST_BYTES, DELAY)).hasSize(MOST_BYTES - 1);
-        assertThat(line.hasRoomFor(MOST_BYTES)).isTrue();
+        assertThat(take(MAX_BYTES, DELAY)).hasSize(MAX_BYTES - 1);
+        assertThat(line.hasRoomFor(MAX_BYTES)).isTrue();
     }
 
     @Test
     void thePiecesUnderWayAreBounded() {
-        for (int i = 0; i < DelayLine.MOST_PIECES; i++) {
+        for (int i = 0; i < DelayLine.MAX_PIECES; i++) {
             assertThat(line.hasRoomFor(1)).isTrue();
             line.put(ByteBuffer.allocate(1), 0);
         }

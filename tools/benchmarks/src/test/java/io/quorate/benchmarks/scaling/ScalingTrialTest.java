@@ -26,11 +26,11 @@ class ScalingTrialTest {
     void withASlowApplierTheThroughputGrowsUntilTheBusiestMachineIsFull() {
         Placement nine = Placement.hashed(9, 8, 1);
         List<Integer> replicas = nine.groups().stream().flatMap(List::stream).toList();
-        int most = IntStream.range(0, 9)
+        int max = IntStream.range(0, 9)
                 .map(machine -> Collections.frequency(replicas, machine))
                 .max()
                 .orElseThrow();
-        double limit = 1_000.0 * 8 / most;
+        double limit = 1_000.0 * 8 / max;
 
         assertThat(rate(Placement.separate(3), SLOW_APPLIER)).isBetween(950.0, 1_050.0);
         assertThat(rate(nine, SLOW_APPLIER)).isBetween(0.9 * limit, 1.1 * limit).isGreaterThan(1_300);

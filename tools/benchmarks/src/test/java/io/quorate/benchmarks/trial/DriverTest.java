@@ -17,7 +17,7 @@ class DriverTest {
     private static final class Held implements Target {
         final Deque<Completion> waiting = new ArrayDeque<>();
         final List<Long> sequences = new ArrayList<>();
-        int most;
+        int max;
         int reads;
         boolean decided = true;
 
@@ -26,14 +26,14 @@ class DriverTest {
             assertThat(command).hasSize(16);
             sequences.add(ByteBuffer.wrap(command).getLong());
             waiting.add(completion);
-            most = Math.max(most, waiting.size());
+            max = Math.max(max, waiting.size());
         }
 
         @Override
         public void read(Completion completion) {
             reads++;
             waiting.add(completion);
-            most = Math.max(most, waiting.size());
+            max = Math.max(max, waiting.size());
         }
 
         @Override
@@ -49,7 +49,7 @@ class DriverTest {
         Held target = new Held();
         Driver driver = new Driver(target, 16);
         Driver.Outcome outcome = driver.closed(7, SHORT);
-        assertThat(target.most).isEqualTo(7);
+        assertThat(target.max).isEqualTo(7);
         assertThat(target.waiting).isEmpty();
         assertThat(outcome.commands()).isEqualTo(driver.sent()).isPositive();
         assertThat(outcome.times().getTotalCount()).isEqualTo(outcome.commands());
@@ -61,7 +61,7 @@ class DriverTest {
         Held target = new Held();
         Driver driver = new Driver(target, 16);
         Driver.Outcome outcome = driver.reads(5, SHORT);
-        assertThat(target.most).isEqualTo(5);
+        assertThat(target.max).isEqualTo(5);
         assertThat(outcome.commands()).isEqualTo(target.reads).isPositive();
         assertThat(driver.sent()).isZero();
     }

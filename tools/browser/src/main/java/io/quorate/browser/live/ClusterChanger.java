@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /** Changes the members or the protocol of one cluster through its leader. Makes one change at a time. */
 final class ClusterChanger {
     /** The time after which a change is given up. */
-    private static final long PATIENCE_MILLIS = 15_000;
+    private static final long TIMEOUT_MILLIS = 15_000;
     /** The time for which a removed node stays on the page. */
     private static final long REMOVED_MILLIS = 3_000;
 
@@ -164,11 +164,11 @@ final class ClusterChanger {
                             .filter(faults::isActive)
                             .flatMap(nodes::replica)
                             .ifPresent(this::ask));
-            if (!ended && nodes.millis() - since > PATIENCE_MILLIS) {
+            if (!ended && nodes.millis() - since > TIMEOUT_MILLIS) {
                 request.ifPresent(open -> open.change.cancel());
                 end(
                         refusals,
-                        "the change has no result after " + PATIENCE_MILLIS / 1000
+                        "the change has no result after " + TIMEOUT_MILLIS / 1000
                                 + " s; heal the cluster and try again");
             }
         }

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  * follows the width of the window while its texts keep their size. {@code ranges.css} has the layout.
  */
 final class RangeDrawing {
-    private static final int MOST_STEPS = 5;
+    private static final int MAX_STEPS = 5;
     /** A chart with more rows also has an axis at the top, because its lower end may be out of sight. */
-    private static final int MOST_ROWS_WITH_ONE_AXIS = 8;
+    private static final int MAX_ROWS_WITH_ONE_AXIS = 8;
 
     private final RangeChart chart;
     private final boolean endless;
@@ -37,16 +37,16 @@ final class RangeDrawing {
                 .filter(value -> value > 0)
                 .max()
                 .orElse(1);
-        step = roundStep(highest / MOST_STEPS);
+        step = roundStep(highest / MAX_STEPS);
         steps = (int) Math.ceil(highest / step.doubleValue());
     }
 
     /** Returns the first of 1, 2, 5, 10, 20 and so on, or of their tenths, that is large enough. */
-    private static BigDecimal roundStep(double least) {
-        int exponent = (int) Math.floor(Math.log10(least));
+    private static BigDecimal roundStep(double min) {
+        int exponent = (int) Math.floor(Math.log10(min));
         return Stream.of(1, 2, 5, 10, 20)
                 .map(factor -> BigDecimal.valueOf(factor).scaleByPowerOfTen(exponent))
-                .filter(candidate -> candidate.doubleValue() >= least)
+                .filter(candidate -> candidate.doubleValue() >= min)
                 .findFirst()
                 .orElseThrow();
     }
@@ -56,7 +56,7 @@ final class RangeDrawing {
         int rows =
                 chart.groups().stream().mapToInt(group -> group.rows().size()).sum();
         return "<figure class=\"ranges\"><figcaption>" + escaped(chart.title()) + "</figcaption>\n"
-                + (rows > MOST_ROWS_WITH_ONE_AXIS ? axis : "")
+                + (rows > MAX_ROWS_WITH_ONE_AXIS ? axis : "")
                 + chart.groups().stream().map(this::group).collect(Collectors.joining())
                 + axis + "</figure>";
     }

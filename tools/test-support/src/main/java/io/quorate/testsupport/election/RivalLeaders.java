@@ -148,8 +148,8 @@ public final class RivalLeaders extends RandomScenario {
     }
 
     /** Sends commands to a rival, and sometimes a change or a stop-sign. */
-    private void ask(String rival, int most) {
-        for (long left = quiet ? 0 : random.below(most); left > 0; left--) {
+    private void ask(String rival, int max) {
+        for (long left = quiet ? 0 : random.below(max); left > 0; left--) {
             cluster.propose(rival, command("c"));
             cluster.runFor(random.chance(0.2) ? random.below(5) : 0);
         }

@@ -37,7 +37,7 @@ import java.util.function.BooleanSupplier;
 /** Runs three processes of {@link GrpcApplication} under load, and restarts them one by one. The script check starts it. */
 public final class GrpcCheck {
     private static final int CALLERS = 4 * GrpcApplication.THREADS;
-    private static final Duration PATIENCE = Duration.ofSeconds(120);
+    private static final Duration TIMEOUT = Duration.ofSeconds(120);
     private static final Int64Value ONE = Int64Value.of(1);
     /** The directory that grpc.yaml names. */
     private static final Path CERTS = Path.of("certs");
@@ -147,7 +147,7 @@ public final class GrpcCheck {
                         nodes.stream().map(node -> "127.0.0.1:" + node.port).toArray(String[]::new))
                 .dialer(new GrpcDialer())
                 .tls(CERTS.resolve("worker"))
-                .deadline(PATIENCE)
+                .deadline(TIMEOUT)
                 .connect(Counter.MACHINE)) {
             startCaller(() -> client.propose(new Counter.Add(1)).join().orThrow(), new AtomicLong());
             // On a small machine, a cold JVM under the full load can stall for longer than the election timeout.
@@ -245,7 +245,7 @@ public final class GrpcCheck {
     }
 
     private static void eventually(BooleanSupplier condition, String expectation) {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             require(System.nanoTime() - end < 0, expectation);
             pause();

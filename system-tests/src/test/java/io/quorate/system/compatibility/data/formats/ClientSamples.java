@@ -26,7 +26,7 @@ final class ClientSamples {
                                 .map(cause -> constant(cause, new RemoteAnswer.Failure(1, cause, ""))),
                         Stream.of(RemoteAnswer.Service.values())
                                 .map(service ->
-                                        constant(service, new RemoteAnswer.Standing(1, 2, service, "", List.of()))))
+                                        constant(service, new RemoteAnswer.NodeStatus(1, 2, service, "", List.of()))))
                 .flatMap(samples -> samples);
     }
 
@@ -64,7 +64,7 @@ final class ClientSamples {
     private static List<RemoteAnswer> answers() {
         return List.of(
                 new RemoteAnswer.Welcome(300, "orders", true, "types"),
-                new RemoteAnswer.Standing(300, -5, RemoteAnswer.Service.NONE, "why", List.of("h:1", "h:2")),
+                new RemoteAnswer.NodeStatus(300, -5, RemoteAnswer.Service.NONE, "why", List.of("h:1", "h:2")),
                 new RemoteAnswer.Value(300, 4, Optional.of(BYTES)),
                 new RemoteAnswer.Commands(300, 5, List.of(new RemoteAnswer.Applied(4, BYTES))),
                 new RemoteAnswer.Behind(300, 4),

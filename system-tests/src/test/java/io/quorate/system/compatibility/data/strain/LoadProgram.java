@@ -38,7 +38,7 @@ public final class LoadProgram {
     private static final Duration LEASE = Duration.ofSeconds(10);
     private static final int CONNECTING_AT_ONCE = 20;
     private static final int IMPORT_WINDOW = 256;
-    private static final int MOST_IN_FLIGHT = 1_000_000;
+    private static final int MAX_IN_FLIGHT = 1_000_000;
     private static final Tally.Add ROW = new Tally.Add("r".repeat(1_000));
     private static final Tally.Add ORDER = new Tally.Add("o".repeat(100));
     private static final Logger LOG = LoggerFactory.getLogger(LoadProgram.class);
@@ -59,7 +59,7 @@ public final class LoadProgram {
         this.seconds = seconds;
         this.clientsPerGroup = clientsPerGroup;
         this.rate = rate;
-        window = rate == 0 ? IMPORT_WINDOW : MOST_IN_FLIGHT;
+        window = rate == 0 ? IMPORT_WINDOW : MAX_IN_FLIGHT;
         places = new Semaphore(window);
     }
 

@@ -32,9 +32,9 @@ final class Searches {
     Dialer watching(Dialer real) {
         return new Dialer() {
             @Override
-            public Conversation dial(String address, Duration patience) throws IOException {
+            public Conversation dial(String address, Duration timeout) throws IOException {
                 dials();
-                return real.dial(address, patience);
+                return real.dial(address, timeout);
             }
 
             @Override

@@ -1,7 +1,7 @@
 package io.quorate.coordination;
 
-/** Work that {@link Chores} repeats on the client's thread until it is done. */
-interface Chore {
+/** Work that {@link PeriodicTasks} repeats on the client's thread until it is done. */
+interface PeriodicTask {
     /**
      * Does what is due. A step may fail at any point, so it derives its work from fields and futures, and never from the
      * reason of the call. It must not block or run code of the application.
@@ -10,12 +10,12 @@ interface Chore {
      */
     void step(long now);
 
-    /** False if a step would only find work after an event. Very many idle chores then cost little time. */
+    /** False if a step would only find work after an event. Very many idle tasks then cost little time. */
     default boolean isDue(long now) {
         return true;
     }
 
-    /** True if this chore only waits for an event, so that virtual time may skip its steps. */
+    /** True if this task only waits for an event, so that virtual time may skip its steps. */
     default boolean isIdle() {
         return false;
     }

@@ -10,13 +10,13 @@ import java.util.Optional;
  * Brings a client back to the addresses that it was given. While another member serves it, it knocks at them on a second
  * connection, so that an address without a node disturbs no request.
  */
-final class Homecoming {
+final class Failback {
     private static final int PAUSE_TICKS = Ticks.ofMillis(8_000);
     /** A stay of this length shows that the return was worth it. After shorter ones, the pauses grow. */
     private static final int SETTLED_TICKS = Ticks.ofMillis(60_000);
 
-    private static final int MOST_DOUBLINGS = 5;
-    private static final Duration PATIENCE = Duration.ofMillis(500);
+    private static final int MAX_DOUBLINGS = 5;
+    private static final Duration TIMEOUT = Duration.ofMillis(500);
 
     private final ClientNetwork network;
     private final List<String> seeds;
@@ -32,7 +32,7 @@ final class Homecoming {
     /** The time until the next knock. After one with an answer, the time for which open requests may delay the return. */
     private long ticksLeft;
 
-    Homecoming(ClientNetwork network, List<String> seeds, Randomness random) {
+    Failback(ClientNetwork network, List<String> seeds, Randomness random) {
         this.network = network;
         this.seeds = seeds;
         this.random = random;
@@ -57,11 +57,11 @@ final class Homecoming {
             returns = ++ticksAtHome < SETTLED_TICKS ? returns : 0;
         } else if (found.isPresent()) {
             if (!present.hasOpenWork() || (--ticksLeft <= 0 && !present.hasOpenReport())) {
-                returns = Math.min(returns + 1, MOST_DOUBLINGS);
+                returns = Math.min(returns + 1, MAX_DOUBLINGS);
                 return found;
             }
         } else if (knock == null && --ticksLeft <= 0) {
-            knock = new NodeLink(seeds.get(Math.floorMod(knocks++, seeds.size())), PATIENCE);
+            knock = new NodeLink(seeds.get(Math.floorMod(knocks++, seeds.size())), TIMEOUT);
             network.knock(knock);
         }
         return Optional.empty();

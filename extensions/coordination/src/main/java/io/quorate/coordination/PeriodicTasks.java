@@ -6,20 +6,20 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongConsumer;
 
 /**
- * All unfinished work of one {@link Coordination}. Each due chore gets a step every 20 ms, whatever has failed before. An event
+ * All unfinished work of one {@link Coordination}. Each due task gets a step every 20 ms, whatever has failed before. An event
  * only asks for an earlier step, so a lost event or a failed step causes a delay and nothing else. Thread-safe.
  */
-final class Chores {
+final class PeriodicTasks {
     static final long SWEEP_MILLIS = 20;
-    private static final long MOST_CLOSE_MILLIS = 1_000;
+    private static final long MAX_CLOSE_MILLIS = 1_000;
 
     private final ClientThread thread;
-    private final Queue<Chore> all = new ConcurrentLinkedQueue<>();
+    private final Queue<PeriodicTask> all = new ConcurrentLinkedQueue<>();
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
     private volatile boolean closing;
     private volatile boolean closed;
 
-    Chores(ClientThread thread) {
+    PeriodicTasks(ClientThread thread) {
         this.thread = thread;
     }
 
@@ -29,22 +29,22 @@ final class Chores {
     }
 
     private boolean isIdle() {
-        return all.stream().allMatch(Chore::isIdle);
+        return all.stream().allMatch(PeriodicTask::isIdle);
     }
 
-    /** Adds a chore. It may be present already. Returns false if no chore gets a step any more. */
-    boolean add(Chore chore) {
+    /** Adds a task. It may be present already. Returns false if no task gets a step any more. */
+    boolean add(PeriodicTask task) {
         boolean isOpen = !drained.isDone();
         if (isOpen) {
-            all.add(chore);
-            wake(chore);
+            all.add(task);
+            wake(task);
         }
         return isOpen;
     }
 
     /** Asks for an early step. Never throws. */
-    void wake(Chore chore) {
-        soon(chore::step);
+    void wake(PeriodicTask task) {
+        soon(task::step);
     }
 
     /** Passes the present time to some work on the client's thread. Never throws. */
@@ -57,36 +57,36 @@ final class Chores {
     }
 
     /** Asks for an early step when a future completes. */
-    void wakeAfter(CompletableFuture<?> future, Chore chore) {
-        CompletableFuture<?> unused = future.whenComplete((result, failure) -> wake(chore));
+    void wakeAfter(CompletableFuture<?> future, PeriodicTask task) {
+        CompletableFuture<?> unused = future.whenComplete((result, failure) -> wake(task));
     }
 
-    /** Gives each due chore a step. Returns false when the thread has no more work. */
+    /** Gives each due task a step. Returns false when the thread has no more work. */
     private boolean sweep() {
         long now = thread.millis();
         boolean isLast = closing;
-        all.removeIf(chore -> (isLast || chore.isDue(now)) && isDoneAfterStep(chore, now));
+        all.removeIf(task -> (isLast || task.isDue(now)) && isDoneAfterStep(task, now));
         if (isLast && all.isEmpty()) {
             drained.complete(null);
         }
         return !drained.isDone();
     }
 
-    private static boolean isDoneAfterStep(Chore chore, long now) {
+    private static boolean isDoneAfterStep(PeriodicTask task, long now) {
         try {
-            chore.step(now);
-            return chore.isDone();
+            task.step(now);
+            return task.isDone();
         } catch (Throwable e) {
             BackgroundLog.failure(e);
             return false;
         }
     }
 
-    /** Abandons all chores, and waits a second at most. The thread continues until all futures are complete. */
+    /** Abandons all tasks, and waits a second at most. The thread continues until all futures are complete. */
     void close() {
-        all.forEach(Chore::abandon);
+        all.forEach(PeriodicTask::abandon);
         closing = true;
-        thread.await(drained, MOST_CLOSE_MILLIS);
+        thread.await(drained, MAX_CLOSE_MILLIS);
         closed = true;
     }
 

@@ -19,7 +19,7 @@ import org.sqlite.core.Codes;
  *
  * <p>It refuses a statement only in a migration, or if the command fails alone. Other commands may stand in a log, as acknowledged.
  */
-final class Upkeep {
+final class Maintenance {
     private static final Logger LOG = LoggerFactory.getLogger(SqliteStore.class);
 
     private final Database database;
@@ -68,7 +68,7 @@ final class Upkeep {
         }
     }
 
-    Upkeep(Database database) throws SQLException {
+    Maintenance(Database database) throws SQLException {
         this.database = database;
         schema = new Schema(database);
         sequences = new Sequences(database);

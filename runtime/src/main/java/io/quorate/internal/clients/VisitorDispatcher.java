@@ -10,7 +10,7 @@ import java.util.Optional;
  * a transport cannot tell the kinds apart, the rules for administrators decide who may connect, and the first byte of a
  * frame decides who gets it.
  */
-public record FrontDesk(Reception administration, Reception clients) implements Reception {
+public record VisitorDispatcher(Reception administration, Reception clients) implements Reception {
     @Override
     public Optional<String> refusal(Visitor visitor) {
         return visitor.isClient() ? clients.refusal(visitor) : administration.refusal(visitor);

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Random requests of operators. Each uses the configuration that its replica knows. */
-final class ScriptedWishes {
+final class ScriptedRequests {
     private final SimCluster cluster;
     private final Randomness random;
     private int number;
@@ -40,7 +40,7 @@ final class ScriptedWishes {
         }
     }
 
-    ScriptedWishes(SimCluster cluster, Randomness random) {
+    ScriptedRequests(SimCluster cluster, Randomness random) {
         this.cluster = cluster;
         this.random = random;
     }
@@ -142,14 +142,14 @@ final class ScriptedWishes {
                 });
     }
 
-    private Asked asked(String what, String node, UnaryOperator<Configuration> wish) {
-        return asked(what, node, (replica, from) -> replica.reconfigure(wish.apply(from)));
+    private Asked asked(String what, String node, UnaryOperator<Configuration> request) {
+        return asked(what, node, (replica, from) -> replica.reconfigure(request.apply(from)));
     }
 
-    private Asked asked(String what, String node, BiFunction<Replica<?>, Configuration, Change> wish) {
+    private Asked asked(String what, String node, BiFunction<Replica<?>, Configuration, Change> request) {
         Replica<?> replica = cluster.replica(node).orElseThrow();
         Configuration base = configuration(node).orElseThrow();
-        return new Asked(what, base, node, replica, wish.apply(replica, base));
+        return new Asked(what, base, node, replica, request.apply(replica, base));
     }
 
     // Nodes and configurations

@@ -20,7 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /** The components of the replica that the agreement on failures uses. */
-public record Surroundings(
+public record VerdictContext(
         Hello me,
         Application<?> application,
         CurrentEpoch epoch,
