@@ -86,8 +86,9 @@ final class MemberRecord {
         fit = Math.max(0, Math.min(fit + (isFit ? ticks : -2 * ticks), 2 * STEADY_TICKS));
     }
 
+    /** A member's first report after a pause may still say that it works. A failure before its next one belongs to the same outage. */
     private void relapse() {
-        if (good > 0 && isSteady()) {
+        if (good >= Usability.REPORT_TICKS && isSteady()) {
             relapses = Math.min(relapses + 1, MAX_DOUBLINGS + 1);
         }
         good = 0;
