@@ -262,6 +262,7 @@ abstract class VisitContract extends TransportCase {
         Conversation visitor = visit(host);
         visitor.say(buffer("a"));
         heard(visitor);
+        heard(visitor); // If this answer failed, the transport would end the visit for that reason.
         visitor.close();
         awaitCall(guests.left, "the end of the visit is reported");
         assertThat(guests.mistakes).as("mistakes of the transport").isEmpty();
@@ -272,6 +273,7 @@ abstract class VisitContract extends TransportCase {
             next.say(buffer("b"));
             assertThat(heard(next)).as("the answers to the second visitor").isEqualTo("first b");
         }
+        awaitCall(guests.left, "the end of a visit with an unread answer is reported");
     }
 
     /** Visitors notice that the node is closed. */
