@@ -3,12 +3,12 @@ package io.quorate.system.sim.searches;
 import io.quorate.api.Configuration;
 import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.state.SnapshotPolicy;
-import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.sim.LaneSpeeds.Lane;
 import io.quorate.testkit.sim.RandomScenario;
 import io.quorate.testkit.sim.SimFailure;
+import io.quorate.testkit.sim.SimNetwork;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.List;
 import java.util.Optional;
@@ -111,7 +111,7 @@ public final class MissedEpochs extends RandomScenario {
     /** Delays one kind of message, so that other messages arrive before it. */
     private void delayOneKind() {
         if (random.chance(0.7)) {
-            Class<?> kind = random.any(List.of(RuntimeMessage.class.getPermittedSubclasses()));
+            Class<?> kind = random.any(SimNetwork.messageKinds());
             tell("late are all messages of the kind " + kind.getSimpleName());
             cluster.world.network.delay(Optional.of(kind));
         }

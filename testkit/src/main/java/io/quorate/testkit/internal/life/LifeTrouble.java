@@ -1,7 +1,6 @@
 package io.quorate.testkit.internal.life;
 
 import io.quorate.api.Configuration;
-import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.FaultPlan;
@@ -210,7 +209,7 @@ final class LifeTrouble {
         }
         cluster.world.speeds.uneven(true);
         if (random.chance(0.2)) {
-            Class<?> kind = random.any(List.of(RuntimeMessage.class.getPermittedSubclasses()));
+            Class<?> kind = random.any(SimNetwork.messageKinds());
             life.tell("late are all messages of the kind " + kind.getSimpleName());
             cluster.world.network.delay(Optional.of(kind));
             cluster.world.claims.stormBegins();
