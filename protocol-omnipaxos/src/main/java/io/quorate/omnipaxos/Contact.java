@@ -6,10 +6,10 @@ import java.util.TreeMap;
 
 /**
  * Tells if an accept quorum still follows a leader. A follower counts while it has answered in the leader's ballot
- * within {@value #TIMEOUT} retransmit intervals. The leader asks a follower that has been quiet for a while.
+ * within {@value #TIMEOUT_INTERVALS} retransmit intervals. The leader asks a follower that has been quiet for a while.
  */
 final class Contact {
-    private static final int TIMEOUT = 5;
+    private static final int TIMEOUT_INTERVALS = 5;
     private static final int QUIET = 2;
 
     private final Voters voters;
@@ -53,6 +53,6 @@ final class Contact {
 
     private boolean isQuorumHeard() {
         return voters.accept()
-                .reached(voter -> voter.equals(voters.self()) || now - heard.get(voter) < (long) TIMEOUT * interval);
+                .reached(voter -> voter.equals(voters.self()) || now - heard.get(voter) < (long) TIMEOUT_INTERVALS * interval);
     }
 }

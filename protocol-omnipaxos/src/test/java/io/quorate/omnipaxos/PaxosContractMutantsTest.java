@@ -117,7 +117,7 @@ final class PaxosContractMutantsTest {
                 bug(
                         "waits for a dead node for ever",
                         "Preparation",
-                        "if (++attempts <= TIMEOUT || !quorum(false)) {",
+                        "if (++attempts <= MAX_ATTEMPTS || !quorum(false)) {",
                         "if (true) {"),
                 bug(
                         "prepares with the accept quorum",
@@ -195,7 +195,7 @@ final class PaxosContractMutantsTest {
                         "Acceptor",
                         "learned = Math.max(learned, index);\n        decided = Math.max(decided, learned);",
                         "learned = index;\n        decided = learned;"),
-                bug("never steps down", "Contact", "now - heard.get(voter) < (long) TIMEOUT * interval", "true"),
+                bug("never steps down", "Contact", "now - heard.get(voter) < (long) TIMEOUT_INTERVALS * interval", "true"),
                 bug(
                         "does not ask quiet followers",
                         "Contact",

@@ -35,9 +35,9 @@ import java.util.function.Consumer;
  *
  * @param dialer the dialer of the transport that the node uses
  * @param address the address of a node, as {@code host:port}
- * @param timeout the time limit of a call, above 0
+ * @param patience the time limit of a call, above 0
  */
-public record AdminClient(Dialer dialer, String address, Duration timeout) {
+public record AdminClient(Dialer dialer, String address, Duration patience) {
     /** The connection to the node was lost, or the node did not answer in time. The message names the node. */
     public static final class LostException extends IOException {
         private static final long serialVersionUID = 1;
@@ -207,7 +207,7 @@ public record AdminClient(Dialer dialer, String address, Duration timeout) {
 
     /** Only the handshake and the question for the status are repeated, never the request that follows them. */
     private Visit connect() throws IOException {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        long deadline = System.nanoTime() + patience.toNanos();
         return new ConnectionAttempts(System::nanoTime, deadline)
                 .repeat(limit -> new Visit(dialer.dial(address, limit), deadline));
     }
@@ -267,7 +267,7 @@ public record AdminClient(Dialer dialer, String address, Duration timeout) {
 
         /** Fetches a part of a backup, with a time limit of its own. */
         byte[] part(AdminRequest.OfBackup request) throws IOException {
-            deadline = System.nanoTime() + timeout.toNanos();
+            deadline = System.nanoTime() + patience.toNanos();
             return ask(request, byte[].class, progress -> {});
         }
 
@@ -275,7 +275,7 @@ public record AdminClient(Dialer dialer, String address, Duration timeout) {
             long left = Math.max(1, deadline - System.nanoTime());
             ByteBuffer frame = conversation
                     .hear(Duration.ofNanos(left))
-                    .orElseThrow(() -> new IOException("not done within " + timeout.toMillis() + " ms"));
+                    .orElseThrow(() -> new IOException("not done within " + patience.toMillis() + " ms"));
             try {
                 return AdminCodec.ANSWERS.decode(frame);
             } catch (IllegalArgumentException e) {

@@ -79,21 +79,21 @@ public final class SurvivingDirectory implements AutoCloseable {
      * @throws StartException if they belong to different clusters
      */
     public static SurvivingDirectory newest(List<SurvivingDirectory> survivors) {
-        SurvivingDirectory maxDecided = survivors.stream()
+        SurvivingDirectory furthest = survivors.stream()
                 .max(Comparator.comparingInt(SurvivingDirectory::recoveries)
                         .thenComparingLong(SurvivingDirectory::decided))
                 .orElseThrow();
         for (SurvivingDirectory one : survivors) {
-            if (!Lineage.isSameOrEarlier(one.genesis(), maxDecided.genesis())) {
+            if (!Lineage.isSameOrEarlier(one.genesis(), furthest.genesis())) {
                 throw new StartException(
                         Subject.NODE,
-                        "the directories of " + one.node() + " and " + maxDecided.node()
+                        "the directories of " + one.node() + " and " + furthest.node()
                                 + " belong to different clusters. Name only directories of one cluster");
             }
         }
         return survivors.stream()
-                .filter(one -> one.recoveries() == maxDecided.recoveries())
-                .filter(one -> one.log.holds(maxDecided.decided(), maxDecided.log.at(maxDecided.decided())))
+                .filter(one -> one.recoveries() == furthest.recoveries())
+                .filter(one -> one.log.holds(furthest.decided(), furthest.log.at(furthest.decided())))
                 .max(BEST_LOG)
                 .orElseThrow();
     }

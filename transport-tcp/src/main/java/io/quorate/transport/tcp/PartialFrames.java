@@ -26,7 +26,7 @@ final class PartialFrames {
     void hold(IncomingConnection holder, int bytes) {
         Integer before = bytes == 0 ? held.remove(holder) : held.put(holder, bytes);
         total += bytes - (before == null ? 0 : before);
-        counters.maxPartial.accumulate(total);
+        counters.peakPartial.accumulate(total);
         while (total > maxBytes) {
             closeOne();
         }

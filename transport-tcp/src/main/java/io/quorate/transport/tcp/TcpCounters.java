@@ -21,9 +21,9 @@ public final class TcpCounters {
     /** The connections closed because of invalid data: garbage, wrong lengths or checksums, or an unfinished handshake. */
     public final LongAdder broken = new LongAdder();
     /** The most bytes that ever waited for one peer; at most {@code queue-bytes}. */
-    public final LongAccumulator maxWaiting = new LongAccumulator(Math::max, 0);
+    public final LongAccumulator peakWaiting = new LongAccumulator(Math::max, 0);
     /** The most memory that unfinished frames ever used, in bytes; at most five times {@code max-frame-bytes}. */
-    public final LongAccumulator maxPartial = new LongAccumulator(Math::max, 0);
+    public final LongAccumulator peakPartial = new LongAccumulator(Math::max, 0);
 
     TcpCounters() {}
 }

@@ -73,7 +73,7 @@ final class OverloadTest extends TcpCase {
         honest.awaitConnected(N1);
         honest.transport().send(N1, List.of(ByteBuffer.allocate(MIB)));
         assertThat(node.awaitArrivals(1).get(0).frame().remaining()).isEqualTo(MIB);
-        assertThat(counters(node).maxPartial.get()).isBetween(3L * MIB, 5L * MIB);
+        assertThat(counters(node).peakPartial.get()).isBetween(3L * MIB, 5L * MIB);
     }
 
     /** Otherwise, connections that break would soon leave no memory for other frames. */
@@ -87,7 +87,7 @@ final class OverloadTest extends TcpCase {
                     .send(RawSocket.frame(MIB, 0, OutgoingFrame.DATA, new byte[MIB / 2 + 1]))
                     .finish();
         }
-        assertThat(counters(node).maxPartial.get()).isBetween(MIB - 1L, 2L * MIB);
+        assertThat(counters(node).peakPartial.get()).isBetween(MIB - 1L, 2L * MIB);
     }
 
     /** Otherwise, peers with large frames could displace each other forever. */
@@ -105,7 +105,7 @@ final class OverloadTest extends TcpCase {
         for (String peer : peers) {
             attack(node).enter(RawSocket.hello("orders", peer, 1), "n1").sendUntilClosed(Arrays.copyOf(frame, MIB / 2));
             long held = Math.min(4L, hostile.size()) * MIB;
-            await("half a frame is held", () -> counters(node).maxPartial.get() >= held);
+            await("half a frame is held", () -> counters(node).peakPartial.get() >= held);
         }
         hostile.get(4).awaitClosed();
         hostile.get(0).send(Arrays.copyOfRange(frame, MIB / 2, frame.length));

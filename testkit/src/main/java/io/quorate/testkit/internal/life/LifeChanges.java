@@ -31,7 +31,7 @@ final class LifeChanges {
 
     private final Life life;
     private final MemberChanges memberChanges;
-    private final List<Asked> requested = new ArrayList<>();
+    private final List<Asked> openChanges = new ArrayList<>();
 
     private record Asked(SimNode node, SimNode.Life process, Change change, CompletableFuture<Result> result) {
         boolean isOpen() {
@@ -155,7 +155,7 @@ final class LifeChanges {
                     + (end instanceof Result.Done done ? SimMachines.text(done.configuration()) : end));
         });
         Asked asked = new Asked(node, node.life().orElseThrow(), change, result);
-        requested.add(asked);
+        openChanges.add(asked);
         return asked;
     }
 
@@ -186,8 +186,8 @@ final class LifeChanges {
     }
 
     private Optional<Asked> open() {
-        requested.removeIf(asked -> !asked.isOpen());
-        return requested.stream()
+        openChanges.removeIf(asked -> !asked.isOpen());
+        return openChanges.stream()
                 .filter(asked -> life.members().contains(asked.node))
                 .findFirst();
     }

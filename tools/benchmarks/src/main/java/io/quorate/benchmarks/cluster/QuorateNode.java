@@ -91,7 +91,7 @@ final class QuorateNode implements Node {
         counts.put(Counter.MESSAGE_BYTES, frameBytes.sum());
         if (transport.get() != null) {
             counts.put(Counter.SOCKET_WRITES, transport.get().flushes.sum());
-            counts.put(Counter.PEAK_QUEUE, transport.get().maxWaiting.get());
+            counts.put(Counter.PEAK_QUEUE, transport.get().peakWaiting.get());
         }
         if (replica instanceof LocalReplica<HashMachine> local) {
             BufferPeaks peaks = local.peaks();
