@@ -25,6 +25,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +50,11 @@ class LongDownloadsTest {
 
     private static final Duration LONG_DOWNLOAD = Duration.ofSeconds(30);
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+    private static final Pattern FETCHES = Pattern.compile("fetches the snapshot");
+    /** The second form is the baseline's. */
+    private static final Pattern DOWNLOADED =
+            Pattern.compile("download of the snapshot at index \\d+ (is complete|ended: PUBLISHED)");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -199,7 +205,7 @@ class LongDownloadsTest {
     private void assertThatItServesAfterALongDownload(String node) {
         assertThat(cluster.serves(node)).as("%s serves", node).isTrue();
         Duration download =
-                Duration.between(loggedAt(node, "fetches the snapshot"), loggedAt(node, "ended: PUBLISHED"));
+                Duration.between(loggedAt(node, FETCHES), loggedAt(node, DOWNLOADED));
         // The log has no dates, and midnight may have passed.
         download = download.isNegative() ? download.plusDays(1) : download;
         System.out.println(node + " has downloaded its snapshot in " + download.toSeconds() + " s");
@@ -207,14 +213,14 @@ class LongDownloadsTest {
     }
 
     private boolean hasDownloaded(String node) {
-        return cluster.process(node).output().contains("ended: PUBLISHED");
+        return DOWNLOADED.matcher(cluster.process(node).output()).find();
     }
 
-    private LocalTime loggedAt(String node, String message) {
+    private LocalTime loggedAt(String node, Pattern message) {
         String log = cluster.process(node).output();
-        assertThat(log).contains(message);
+        assertThat(log).containsPattern(message);
         return log.lines()
-                .filter(line -> line.contains(message))
+                .filter(message.asPredicate())
                 .map(line -> LocalTime.parse(line.split(" ")[0]))
                 .findFirst()
                 .orElseThrow();
