@@ -53,6 +53,7 @@ final class Contact {
 
     private boolean isQuorumHeard() {
         return voters.accept()
-                .reached(voter -> voter.equals(voters.self()) || now - heard.get(voter) < (long) TIMEOUT_INTERVALS * interval);
+                .reached(voter ->
+                        voter.equals(voters.self()) || now - heard.get(voter) < (long) TIMEOUT_INTERVALS * interval);
     }
 }

@@ -195,7 +195,11 @@ final class PaxosContractMutantsTest {
                         "Acceptor",
                         "learned = Math.max(learned, index);\n        decided = Math.max(decided, learned);",
                         "learned = index;\n        decided = learned;"),
-                bug("never steps down", "Contact", "now - heard.get(voter) < (long) TIMEOUT_INTERVALS * interval", "true"),
+                bug(
+                        "never steps down",
+                        "Contact",
+                        "now - heard.get(voter) < (long) TIMEOUT_INTERVALS * interval",
+                        "true"),
                 bug(
                         "does not ask quiet followers",
                         "Contact",

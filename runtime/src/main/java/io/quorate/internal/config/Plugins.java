@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /** The available plugins, by role and name. A plugin that cannot be loaded is left out, with the reason. */
 public final class Plugins {
     /** The number of loading failures after which the search ends. */
-    private static final int TIMEOUT = 100;
+    private static final int MAX_FAILURES = 100;
 
     private final Map<Role, SortedMap<String, List<Plugin>>> byRole = new EnumMap<>(Role.class);
     private final Map<Role, SortedMap<String, String>> unfit = new EnumMap<>(Role.class);
@@ -47,7 +47,7 @@ public final class Plugins {
         Plugins plugins = new Plugins();
         given.forEach(plugins::add);
         Iterator<Plugin> services = ServiceLoader.load(Plugin.class, loader).iterator();
-        for (int failures = 0; failures < TIMEOUT; ) {
+        for (int failures = 0; failures < MAX_FAILURES; ) {
             try {
                 if (!services.hasNext()) {
                     break;

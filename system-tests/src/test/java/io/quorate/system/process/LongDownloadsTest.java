@@ -204,8 +204,7 @@ class LongDownloadsTest {
 
     private void assertThatItServesAfterALongDownload(String node) {
         assertThat(cluster.serves(node)).as("%s serves", node).isTrue();
-        Duration download =
-                Duration.between(loggedAt(node, FETCHES), loggedAt(node, DOWNLOADED));
+        Duration download = Duration.between(loggedAt(node, FETCHES), loggedAt(node, DOWNLOADED));
         // The log has no dates, and midnight may have passed.
         download = download.isNegative() ? download.plusDays(1) : download;
         System.out.println(node + " has downloaded its snapshot in " + download.toSeconds() + " s");

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletionStage;
  */
 final class SimSession {
     private static final int WINDOW = 4;
-    private static final int TIMEOUT = 12;
+    private static final int MAX_WAITS = 12;
 
     private final SimCluster cluster;
     private final AppliedOracle applied;
@@ -52,7 +52,7 @@ final class SimSession {
     /** Sends commands, and sometimes changes the replica. */
     void step(boolean more) {
         boolean lost = replica.isEmpty() || cluster.names().stream().noneMatch(this::isHere);
-        if (lost || ++waited > TIMEOUT || random.chance(0.05)) {
+        if (lost || ++waited > MAX_WAITS || random.chance(0.05)) {
             move(more);
         }
         if (more && session.isPresent() && open.size() < WINDOW) {
