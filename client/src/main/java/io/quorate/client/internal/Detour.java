@@ -60,6 +60,13 @@ final class Detour {
         return hasMoved ? Optional.of(knock.address()) : Optional.empty();
     }
 
+    /** Notes that a node has failed or sent the client away. It has had its chance, or the client would return to it for ever. */
+    void lost(String address) {
+        if (seeker != null) {
+            seeker.skip(address);
+        }
+    }
+
     /** Notes that a node begins to serve, which ends the detour. */
     void served(NodeLink present) {
         if (knock != null && hasMoved && !knock.address().equals(present.address())) {

@@ -61,7 +61,9 @@ class SubscriptionSearchTest {
     private static final StateMachine<Counter> MACHINE =
             StateMachine.of(Counter::new).command(1, Add.class);
 
-    private final SimCluster cluster = new SimCluster(SimSetup.of(Protocols.RAFT.factory(), 1), Optional.of(MACHINE));
+    private static final SimSetup SETUP = SimSetup.of(Protocols.RAFT.factory(), 1);
+
+    private SimCluster cluster = new SimCluster(SETUP, Optional.of(MACHINE));
     private final Follower follower = new Follower();
     private SimClient<Counter> process;
     private Client<Counter> client;
@@ -126,6 +128,22 @@ class SubscriptionSearchTest {
         follower.isFailing = false;
         until(() -> follower.commands == 3 && process.node().equals(Optional.of("n1")));
         assertThat(follower.reasons).isEmpty();
+    }
+
+    /** The offset varies whether a command or the subscription's request reaches a follower first. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20, 40, 60, 80})
+    void aSearchAmongFollowersThatDoNotForwardLetsCommandsPass(int offsetMillis) {
+        cluster = new SimCluster(ClientFailoverTest.withoutForwarding(SETUP), Optional.of(MACHINE));
+        writeThreeCommands();
+        restartFromSnapshots("n3", "n2", "n1");
+        client.subscribe(0, follower);
+        cluster.runFor(offsetMillis);
+
+        for (int count = 4; count < 30; count++) {
+            assertThat(await(client.propose(new Add())).orThrow()).isEqualTo(count);
+        }
+        until(() -> !follower.reasons.isEmpty());
     }
 
     @ParameterizedTest
