@@ -415,14 +415,18 @@ public abstract class ProtocolContract extends ReconfigurationContract {
 
     /**
      * After many changes of the members, a smallest quorum of whole replicas serves and accepts a new node; see
-     * {@link LifeSearch}. Runs one seed for each ten of {@code -Dcontract.seeds}.
+     * {@link LifeSearch}. After the removal of the leader, the remaining voters serve under one of their own. Runs one seed
+     * for each ten of {@code -Dcontract.seeds}.
      */
     @Test
     public void aHealthyMajorityServes() {
         if (elects()) {
-            LifeSearch.of(factory())
-                    .preset("members")
-                    .run(1, Math.max(1, Integer.getInteger("contract.seeds", 80) / 10));
+            LifeSearch search = LifeSearch.of(factory()).preset("members");
+            int seeds = Math.max(1, Integer.getInteger("contract.seeds", 80) / 10);
+            for (long seed = 1; seed <= seeds; seed++) {
+                search.removeTheLeader(seed);
+            }
+            search.run(1, seeds);
         }
     }
 }

@@ -314,6 +314,17 @@ public final class LifeSearch {
         return plan(seed).has(ingredient);
     }
 
+    /**
+     * Runs a short life whose only step removes the leader. Few random plans do that, and a fault often follows at once.
+     *
+     * @hidden
+     */
+    public void removeTheLeader(long seed) {
+        repeatedBy((same, items) -> "the same test")
+                .life(seed, new LifePlan(List.of()))
+                .removeTheLeader();
+    }
+
     LifePlan plan(long seed) {
         return LifePlan.of(seed, possible());
     }

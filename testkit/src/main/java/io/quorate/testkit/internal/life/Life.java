@@ -135,11 +135,20 @@ public final class Life extends RandomScenario {
 
     /** Runs the plan to its end, and returns what has happened. */
     public LifeReach run() {
+        return run(() -> plan.steps().forEach(this::take));
+    }
+
+    /** Removes the leader instead of taking the plan's steps. No fault follows, which could end its leadership. */
+    public LifeReach removeTheLeader() {
+        return run(changes::removeTheLeader);
+    }
+
+    private LifeReach run(Runnable steps) {
         try {
             return play(() -> {
                 begin();
                 try {
-                    plan.steps().forEach(this::take);
+                    steps.run();
                     end();
                 } catch (HealthyMajority.NoQuorumLeft e) {
                     reach.count("no quorum left");

@@ -100,6 +100,15 @@ final class LifeChanges {
         life.majority.allServe();
     }
 
+    /** Leaves at least two voters, because a single voter elects itself whatever the removed leader does. */
+    void removeTheLeader() {
+        if (life.latest().voters().size() == 1) {
+            growFromOneNode();
+        }
+        NodeId leader = NodeId.of(life.cluster.leader().orElseThrow());
+        succeed(memberChanges.removal(life.latest(), life.choices, leader));
+    }
+
     /** The other members dial the empty node only after the default pause of the transport. It must not form a cluster meanwhile. */
     boolean loseADisk() {
         SimNetwork network = life.cluster.world.network;

@@ -68,6 +68,16 @@ final class MemberChanges {
         return voters(now.voterIds(), 2).orElseThrow();
     }
 
+    /** Returns the removal of a voter, which does not stay as a learner. */
+    RequestedChange removal(Configuration inForce, Randomness choices, NodeId voter) {
+        begin(inForce, choices);
+        String[] others = without(now.member(voter).orElseThrow()).stream()
+                .map(NodeId::text)
+                .toArray(String[]::new);
+        Configuration wanted = now.withVoters(others).retaining(false);
+        return requested("the removal of " + voter, replica -> replica.reconfigure(wanted));
+    }
+
     /**
      * Restarts a member with its old file and an empty directory, and returns its replacement. Prefers a member whose file names only
      * itself. Empty if the cluster cannot spare it.
