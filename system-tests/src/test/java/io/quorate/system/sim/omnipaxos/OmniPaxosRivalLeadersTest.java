@@ -44,7 +44,7 @@ class OmniPaxosRivalLeadersTest {
         ANY_STOP_SIGN.check(Repository.sources("runtime"), "io.quorate.internal");
     }
 
-    /** About one seed in 80 reveals this defect. */
+    /** About one seed in 5 reveals this defect. */
     @Test
     @Tag("mutant")
     void aLateVoterThatTakesItsSnapshotForLearnedIsCaught() {
@@ -53,7 +53,7 @@ class OmniPaxosRivalLeadersTest {
                 300);
     }
 
-    /** About one seed in 10 reveals this defect. */
+    /** About one seed in 5 reveals this defect. */
     @Test
     @Tag("mutant")
     void aRuntimeThatTakesAnyStopSignForTheDecidedOneIsCaught() {

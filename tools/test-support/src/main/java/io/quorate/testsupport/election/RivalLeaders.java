@@ -20,19 +20,27 @@ import java.util.function.Function;
 /**
  * Runs one seed of leaders that are disconnected from each other. In each round, one of five nodes misses a
  * hand-over. Two other nodes are elected in turns. One of the remaining nodes hears both leaders, and one hears only
- * one of them. Both leaders accept commands, changes and stop-signs. Meanwhile, the late node returns and opens the
- * epoch from a snapshot. In the end, all nodes must agree. Elections are random, because safety must not depend on
- * them.
+ * one of them. Both leaders accept commands, changes and stop-signs, and the first one may do so alone. Meanwhile, the
+ * late node returns and opens the epoch from a snapshot. In the end, all nodes must agree. Elections are random,
+ * because safety must not depend on them.
  */
 public final class RivalLeaders extends RandomScenario {
     private static final int NODES = 5;
     private static final int ROUNDS = 8;
     private static final int ATTEMPTS = 20;
     private static final long RECOVERY_MILLIS = 5_000;
+    private static final long STEP_MILLIS = 1_000;
+    private static final double BIAS = 0.9;
 
     private final ScriptedElections elections;
     /** True if clients send no requests in this round. Then the logs of both leaders have the same length. */
     private boolean quiet;
+    /**
+     * True if this round favours a stale bid: the first leader bids with undecided entries but without a quorum. Its rival
+     * outbids it and decides a change or a stop-sign, and the late node then completes the quorum of the lower ballot. Even
+     * odds rarely combine all these steps.
+     */
+    private boolean biased;
 
     /**
      * Creates a run before its first event.
@@ -81,6 +89,11 @@ public final class RivalLeaders extends RandomScenario {
     }
 
     private void round() {
+        quiet = random.chance(0.25);
+        biased = random.chance(0.5);
+        if (favours(0)) {
+            cluster.runUntil(cluster::converged, STEP_MILLIS);
+        }
         List<String> rest = new ArrayList<>(cluster.names());
         String late = rest.remove((int) random.below(rest.size()));
         cluster.isolate(late);
@@ -88,27 +101,42 @@ public final class RivalLeaders extends RandomScenario {
         String second = rest.remove((int) random.below(rest.size()));
         open(first, second);
         tell(late + " is late, " + first + " leads first, " + second + " is its rival");
-        quiet = random.chance(0.25);
         cluster.cut(first, second);
         separate(rest.get(0), first, second);
+        boolean alone = favours(0.1);
+        if (alone) {
+            // Otherwise, the rival almost always adopts the next entries from that node, and the logs do not diverge.
+            tell(rest.get(1) + " does not hear " + first + " until the first bid");
+            cluster.cut(rest.get(1), first);
+        }
         ask(first, 200);
-        long bids = random.between(2, 3);
-        long back = random.chance(0.5) ? bids : random.below(bids);
-        String rival = random.chance(0.7) ? first : second;
+        long bids = favours(0.5) ? 2 : 3;
+        long back = favours(0.5) ? bids : random.below(bids);
+        String rival = favours(0.7) ? first : second;
         for (int bid = 0; bid < bids; bid++) {
             if (bid == back) {
                 comeBack(late, first, second);
             }
             elect(rival);
             cluster.runFor(random.below(60));
+            if (alone && bid == 0) {
+                reconnect(rest.get(1), first);
+            }
             ask(rival, 20);
             ask(rival, 20);
-            rival = random.chance(0.2) ? rival : rival.equals(first) ? second : first;
+            if (favours(0.8)) {
+                rival = rival.equals(first) ? second : first;
+            }
         }
         if (back == bids) {
             comeBack(late, first, second);
         }
         cluster.runFor(random.below(100));
+    }
+
+    /** Makes a random choice, which is almost always true in a biased round. */
+    private boolean favours(double usualChance) {
+        return random.chance(biased ? BIAS : usualChance);
     }
 
     /** Ends the epoch. The next one begins without the late node. */
@@ -123,9 +151,9 @@ public final class RivalLeaders extends RandomScenario {
         cluster.runFor(random.between(20, 300));
     }
 
-    /** Cuts the link between a node and one of the rivals. */
-    private void separate(String node, String first, String second) {
-        String unheard = random.chance(0.5) ? first : second;
+    /** Cuts the link between a node and one of the rivals. A biased round favours {@code one}. */
+    private void separate(String node, String one, String other) {
+        String unheard = favours(0.5) ? one : other;
         tell(node + " does not hear " + unheard);
         cluster.cut(node, unheard);
     }
@@ -134,10 +162,24 @@ public final class RivalLeaders extends RandomScenario {
         tell(late + " is back");
         cluster.runFor(random.below(100));
         cluster.others(late).forEach(node -> mend(node, late));
-        if (random.chance(0.7)) {
-            separate(late, first, second);
+        if (favours(0.7)) {
+            separate(late, second, first);
+        }
+        if (favours(0.2)) {
+            cluster.runUntil(
+                    () -> cluster.epochs().epoch(late) >= cluster.epochs().epoch(first), STEP_MILLIS);
         }
         cluster.runFor(random.below(300));
+    }
+
+    /** Mends a link, and waits for the node to promise the leader's ballot. */
+    private void reconnect(String node, String leader) {
+        mend(node, leader);
+        cluster.runUntil(() -> promised(node) >= promised(leader), STEP_MILLIS);
+    }
+
+    private long promised(String node) {
+        return cluster.status(node).map(status -> status.promised().number()).orElse(0L);
     }
 
     private void mend(String one, String other) {
@@ -153,7 +195,7 @@ public final class RivalLeaders extends RandomScenario {
             cluster.propose(rival, command("c"));
             cluster.runFor(random.chance(0.2) ? random.below(5) : 0);
         }
-        if (random.chance(0.5)) {
+        if (favours(0.5)) {
             Map<String, String> data = Map.of("change", command(""));
             boolean ends = random.chance(quiet ? 0.7 : 0.1);
             Admission answer = cluster.epochs().change(rival, now -> {
@@ -165,10 +207,10 @@ public final class RivalLeaders extends RandomScenario {
         }
     }
 
-    /** Elects a node with a higher ballot than it knows. */
+    /** Elects a node with a higher ballot than it knows. A biased round favours one that is higher than any node knows. */
     private void elect(String node) {
-        long promised =
-                cluster.status(node).map(status -> status.promised().number()).orElse(0L);
+        List<String> outbid = favours(0) ? cluster.names() : List.of(node);
+        long promised = outbid.stream().mapToLong(this::promised).max().orElseThrow();
         Ballot ballot = Ballot.of(promised + random.between(1, 3), 0, cluster.node(node).id);
         tell("elects " + ballot);
         elections.elect(node, ballot);
