@@ -110,6 +110,11 @@ public final class RivalLeaders extends RandomScenario {
             cluster.cut(rest.get(1), first);
         }
         ask(first, 200);
+        contest(late, first, second, alone ? () -> reconnect(rest.get(1), first) : () -> {});
+    }
+
+    /** Elects the rivals in turns, and lets the late node return. */
+    private void contest(String late, String first, String second, Runnable afterFirstBid) {
         long bids = favours(0.5) ? 2 : 3;
         long back = favours(0.5) ? bids : random.below(bids);
         String rival = favours(0.7) ? first : second;
@@ -119,8 +124,8 @@ public final class RivalLeaders extends RandomScenario {
             }
             elect(rival);
             cluster.runFor(random.below(60));
-            if (alone && bid == 0) {
-                reconnect(rest.get(1), first);
+            if (bid == 0) {
+                afterFirstBid.run();
             }
             ask(rival, 20);
             ask(rival, 20);
