@@ -174,11 +174,14 @@ final class CertsTest {
         assertThat(directory.resolve("certs/n1/ca.pem")).hasSameTextualContentAs(directory.resolve("safe/ca.pem"));
     }
 
-    /** Everything that an operator does with certificates, while clients use the cluster. */
+    /**
+     * Everything that an operator does with certificates, while clients use the cluster. The clusters of other tests write
+     * to the same log, so no other test may use this administrator's name.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
     void aClusterRunsWithCertificatesAndRenewsThem(String protocol) throws IOException {
-        certs(0, "n1", "n2", "n3", "--admin", "anna", "--cluster", "orders", "--days", "20");
+        certs(0, "n1", "n2", "n3", "--admin", "rita", "--cluster", "orders", "--days", "20");
         try (AdminNodes nodes = new AdminNodes(directory, protocol)) {
             nodes.encrypt(directory.resolve("certs"), "refused");
             nodes.start("n1");
@@ -187,15 +190,17 @@ final class CertsTest {
             nodes.write("n1");
             assertThat(admin(1, nodes, "n1", "", "status")).contains("uses another secret or CA", "--tls");
             assertThat(admin(1, nodes, "n1", "n2", "status")).contains("only administrators");
-            String status = admin(0, nodes, "n1", "anna", "status");
+            String status = admin(0, nodes, "n1", "rita", "status");
             assertThat(status).contains("note: the certificate of n1 ends on", "in 19 days: renew it");
-            assertThat(admin(1, nodes, "n1", "anna", "reconfigure", "--learners", "n3"))
-                    .containsPattern("quorate admin --tls .*anna'? --connect \\S+ reconfigure --voters n1,n2 --retain");
-            admin(0, nodes, "n1", "anna", "transfer", nodes.follower());
-            assertThat(logged("administration request from anna at")).isEqualTo(1);
-            assertThat(logged(": transfer n")).isEqualTo(1);
+            assertThat(admin(1, nodes, "n1", "rita", "reconfigure", "--learners", "n3"))
+                    .containsPattern("quorate admin --tls .*rita'? --connect \\S+ reconfigure --voters n1,n2 --retain");
+            admin(0, nodes, "n1", "rita", "transfer", nodes.follower());
+            assertThat(logged("administration request from rita at"))
+                    .singleElement()
+                    .asString()
+                    .contains(": transfer n");
             renewUnderLoad(nodes, end(status));
-            assertThat(admin(0, nodes, "n1", "anna", "status")).doesNotContain("renew it");
+            assertThat(admin(0, nodes, "n1", "rita", "status")).doesNotContain("renew it");
         }
     }
 
@@ -323,7 +328,7 @@ final class CertsTest {
             return connections(nodes) >= connected + 6 && outcomes.size() > 20;
         });
         for (String node : List.of("n1", "n2", "n3")) {
-            assertThat(end(admin(0, nodes, node, "anna", "status"))).isNotEqualTo(before);
+            assertThat(end(admin(0, nodes, node, "rita", "status"))).isNotEqualTo(before);
         }
         assertThat(outcomes)
                 .hasSizeGreaterThan(20)
@@ -335,15 +340,16 @@ final class CertsTest {
     /** Counts the connections to these nodes. The clusters of other tests write to the same log. */
     private long connections(AdminNodes nodes) {
         return Stream.of("n1", "n2", "n3")
-                .mapToLong(node -> logged("connected to " + node + " at " + nodes.address(node)))
-                .sum();
+                .flatMap(node -> logged("connected to " + node + " at " + nodes.address(node)).stream())
+                .count();
     }
 
-    private long logged(String text) {
+    private List<String> logged(String begin) {
         synchronized (log) {
             return log.list.stream()
-                    .filter(event -> event.getFormattedMessage().contains(text))
-                    .count();
+                    .map(ILoggingEvent::getFormattedMessage)
+                    .filter(line -> line.startsWith(begin))
+                    .toList();
         }
     }
 
