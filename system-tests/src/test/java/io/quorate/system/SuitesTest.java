@@ -151,6 +151,14 @@ class SuitesTest {
     }
 
     @Test
+    void theEndOfTheOutputNamesAFailedTest() throws IOException {
+        inSlowSuiteMavenRuns("echo '[ERROR]   SumTest.adds:12'; exit 1");
+        String output = ci().run().output();
+
+        assertThat(output.substring(output.lastIndexOf("=== demo"))).contains("SumTest.adds");
+    }
+
+    @Test
     void aSuiteThatHangsIsEndedWithItsProcesses() throws IOException, InterruptedException {
         inSlowSuiteMavenRuns(HANG);
         Child.Result run = ci("slow").with(Map.of("SUITE_SECONDS", "2")).run();
