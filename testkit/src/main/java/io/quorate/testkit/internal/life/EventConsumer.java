@@ -23,7 +23,8 @@ final class EventConsumer {
     private static final long LONGEST_PAUSE_MILLIS = 15_000;
 
     /** A replica that is degraded or removed fails its calls. Other oracles judge whether it may be. */
-    private static final Pattern ENDED = Pattern.compile("the state machine failed|removed from the cluster");
+    private static final Pattern ENDED =
+            Pattern.compile("failed at index|at index \\d+.* cannot be (read|loaded)|removed from the cluster");
 
     /** A member's process or a remote client. */
     record Host(String name, Client<Ledger> client, SimRelease release, BooleanSupplier isAlive) {}
