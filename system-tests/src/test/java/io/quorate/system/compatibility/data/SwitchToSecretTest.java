@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Baseline.TAG)
 class SwitchToSecretTest {
     private static final String PLAIN = "quorate.transport-tcp.tls.plain = accepted\n";
-    private static final String ONLY_TLS = "accepts only connections with TLS";
+    private static final String[] ONLY_TLS = {"accepts only connections with TLS", "0.9.0 needs a certificate"};
     private static final Optional<Path> NONE = Optional.empty();
     private static final List<HostProcess> PROCESSES = new ArrayList<>();
 
@@ -159,9 +159,9 @@ class SwitchToSecretTest {
         busy.stop(plainClient);
         busy.restartOneByOne(upgraded, node -> own.apply(node) + secret, () -> compareStates(user, credentials));
 
-        assertThatThrownBy(() -> connect(oldUser, NONE)).hasMessageContaining(ONLY_TLS);
+        assertThatThrownBy(() -> connect(oldUser, NONE)).hasMessageContainingAll(ONLY_TLS);
         for (Node node : cluster.nodes()) {
-            assertThatThrownBy(() -> admin(oldUser, node, NONE, "status")).hasMessageContaining(ONLY_TLS);
+            assertThatThrownBy(() -> admin(oldUser, node, NONE, "status")).hasMessageContainingAll(ONLY_TLS);
         }
 
         busy.restartOneByOne(upgraded, both, () -> {});
