@@ -292,12 +292,12 @@ class DisasterTest {
 
             nodes.stop("n2");
             nodes.stop("n3");
+            // A refusal changes nothing. While the others close, n1 can lose its quorum and briefly regain it.
             Awaitility.await("n1 lacks a quorum")
                     .atMost(AdminNodes.TIMEOUT)
-                    .until(() -> nodes.status("n1").health().state() == Health.State.NO_QUORUM);
-            assertThat(ends(ExitCode.OK, "recover", "-c", copy, "--yes", "--force")
-                            .out())
-                    .contains("n3 is the only member of cluster orders now");
+                    .untilAsserted(() -> assertThat(ends(ExitCode.OK, "recover", "-c", copy, "--yes", "--force")
+                                    .out())
+                            .contains("n3 is the only member of cluster orders now"));
         }
     }
 
