@@ -173,10 +173,17 @@ class NotesTransferTest {
         assertThat(download("n2")).isEqualTo(withNotes(7_000));
     }
 
-    @Test
-    void anOfferWhoseNotesWereNotAnnouncedDoesNotCountAsOneWithout() {
+    /** A download does not wait for a member that is down, so it must not have begun. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOfferWhoseNotesWereNotAnnouncedDoesNotCountAsOneWithout(boolean goesDown) {
         publish("n2", 5_000);
         delay(sent -> sent.message() instanceof HasNotes);
+        net.node("n1").catalog.layouts().findWith(source -> Optional.empty(), true);
+        net.runUntil("n2", "n1", () -> false, 10 * SECOND);
+        net.node("n2").up = !goesDown;
+        net.runUntil("n2", "n1", () -> false, 10 * SECOND);
+        net.node("n2").up = true;
 
         assertThat(download("n2")).isEqualTo(withNotes(5_000));
     }

@@ -131,6 +131,22 @@ class ChangedTypesTest {
         awaitRefusal("n3");
     }
 
+    /** A link that fails in one direction keeps its connection, so no new one brings the types. */
+    @ParameterizedTest
+    @EnumSource
+    void aMemberRemembersTypesWhoseFirstMessageWasLost(Protocols protocol) {
+        form(protocol, 3, FIRST);
+        cluster.crash("n3");
+        restart("n1", RIGHT);
+        cluster.runFor(1_000); // It has the answer of n2, and still waits for n3.
+        cluster.cutOneWay("n1", "n2");
+        cluster.runFor(3_000);
+        cluster.heal();
+        cluster.runFor(10_000);
+        cluster.crash("n1");
+        assertThatThrownBy(() -> restart("n2", WRONG)).hasMessageContaining(EDIT);
+    }
+
     @ParameterizedTest
     @EnumSource
     @Tag("slow")
