@@ -4,6 +4,7 @@ import io.quorate.internal.session.SessionRow.Result;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.wire.WireInput;
 import io.quorate.spi.wire.WireOutput;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -73,6 +74,13 @@ public record SessionSnapshot(SessionBounds bounds, List<SessionRow> rows) {
             rows.add(row);
         }
         return new SessionSnapshot(bounds, rows);
+    }
+
+    /** Skips what {@link #read} reads, without holding any result in the heap. */
+    public static void skip(DataInputStream from) throws IOException {
+        for (int left = WireInput.readFrom(from, MAX_HEAD).number(SessionBounds.MAX_SESSIONS); left > 0; left--) {
+            from.skipNBytes(from.readInt());
+        }
     }
 
     /** Reads a session. Its sequences are consecutive, so they are not written. */

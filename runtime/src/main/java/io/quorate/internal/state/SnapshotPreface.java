@@ -1,7 +1,9 @@
 package io.quorate.internal.state;
 
 import io.quorate.internal.session.SessionSnapshot;
+import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
@@ -16,5 +18,13 @@ public record SnapshotPreface(SnapshotHead head, SessionSnapshot sessions, Timer
         head.write(to);
         sessions.write(to);
         timers.write(to);
+    }
+
+    /** Skips a preface. The heap may have no room for a second copy of the sessions and the timers. */
+    static void skip(InputStream from) throws IOException {
+        DataInputStream in = new DataInputStream(from);
+        SnapshotHead.read(in);
+        SessionSnapshot.skip(in);
+        Timers.Kept.skip(in);
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.spi.MalformedException;
 import io.quorate.spi.support.Randomness;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -86,6 +87,9 @@ class SessionTableTest {
     private static SessionTable table(byte[] bytes) throws IOException {
         SessionTable table = new SessionTable();
         table.become(SessionSnapshot.read(new ByteArrayInputStream(bytes)));
+        DataInputStream skipped = new DataInputStream(new ByteArrayInputStream(bytes));
+        SessionSnapshot.skip(skipped);
+        assertThat(skipped.available()).as("the bytes after a skip").isZero();
         return table;
     }
 

@@ -6,6 +6,7 @@ import io.quorate.internal.data.ClusterTime;
 import io.quorate.spi.support.Randomness;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
@@ -113,6 +114,10 @@ class TimersTest {
         assertThat(due(restored, at(1_000, 1_000), 10)).containsExactly(timer);
         assertThat(restored.take(timer, at(1_000, 1_000))).contains(COMMAND);
         assertThat(restored.at(1, COMMAND)).isEqualTo(timer + 1);
+
+        DataInputStream skipped = new DataInputStream(new ByteArrayInputStream(snapshot.toByteArray()));
+        Timers.Kept.skip(skipped);
+        assertThat(skipped.available()).as("the bytes after a skip").isZero();
     }
 
     /** Compares many random calls with a simple map. */
