@@ -86,10 +86,11 @@ class SessionTableTest {
 
     private static SessionTable table(byte[] bytes) throws IOException {
         SessionTable table = new SessionTable();
-        table.become(SessionSnapshot.read(new ByteArrayInputStream(bytes)));
+        ByteArrayInputStream read = new ByteArrayInputStream(bytes);
+        table.become(SessionSnapshot.read(read));
         DataInputStream skipped = new DataInputStream(new ByteArrayInputStream(bytes));
         SessionSnapshot.skip(skipped);
-        assertThat(skipped.available()).as("the bytes after a skip").isZero();
+        assertThat(skipped.available()).as("the bytes after a skip").isEqualTo(read.available());
         return table;
     }
 
