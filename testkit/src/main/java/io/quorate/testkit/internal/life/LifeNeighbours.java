@@ -91,9 +91,11 @@ final class LifeNeighbours {
         life.majority.allServe();
         life.tell("the old majority " + SimMachines.places(others) + " returns");
         boolean wasGreeted = runBeside(old, true);
-        if (life.plan.has(Ingredient.RECOVERY) && !life.plan.has(Ingredient.AUTOPILOT)) {
+        // A single node leaves nothing to recover, and has no other quorums.
+        boolean needsSeveral = life.plan.has(Ingredient.RECOVERY) || life.plan.has(Ingredient.QUORUMS);
+        if (needsSeveral && !life.plan.has(Ingredient.AUTOPILOT)) {
             life.majority.allServe();
-            life.changes.growFromOneNode(); // A single node leaves nothing to recover.
+            life.changes.growFromOneNode();
         }
         return wasGreeted;
     }
