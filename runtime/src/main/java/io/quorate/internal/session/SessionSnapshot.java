@@ -4,12 +4,12 @@ import io.quorate.internal.session.SessionRow.Result;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.wire.WireInput;
 import io.quorate.spi.wire.WireOutput;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The session table in a snapshot, between the head and the bytes of the state machine. The least recently used session
@@ -61,26 +61,28 @@ public record SessionSnapshot(SessionBounds bounds, List<SessionRow> rows) {
      * @throws IOException if {@code from} fails or ends too early
      */
     public static SessionSnapshot read(InputStream from) throws IOException {
+        List<SessionRow> rows = new ArrayList<>();
+        return new SessionSnapshot(read(from, rows::add), rows);
+    }
+
+    private static SessionBounds read(InputStream from, Consumer<SessionRow> rows) throws IOException {
         WireInput head = WireInput.readFrom(from, MAX_HEAD);
         int count = head.number(SessionBounds.MAX_SESSIONS);
         SessionBounds bounds =
                 head.whole(in -> new SessionBounds(in.number(SessionBounds.MAX_SESSIONS), in.number(MAX_BYTES)));
-        List<SessionRow> rows = new ArrayList<>();
         long left = bounds.bytes();
         for (int i = 0; i < count; i++) {
             long room = left;
             SessionRow row = WireInput.readFrom(from, room).whole(in -> row(in, room));
             left -= row.bytes();
-            rows.add(row);
+            rows.accept(row);
         }
-        return new SessionSnapshot(bounds, rows);
+        return bounds;
     }
 
-    /** Skips what {@link #read} reads, without holding any result in the heap. */
-    public static void skip(DataInputStream from) throws IOException {
-        for (int left = WireInput.readFrom(from, MAX_HEAD).number(SessionBounds.MAX_SESSIONS); left > 0; left--) {
-            from.skipNBytes(from.readInt());
-        }
+    /** Reads the sessions, and keeps none. */
+    public static void skip(InputStream from) throws IOException {
+        read(from, row -> {});
     }
 
     /** Reads a session. Its sequences are consecutive, so they are not written. */

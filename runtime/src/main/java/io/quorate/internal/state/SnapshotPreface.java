@@ -1,7 +1,6 @@
 package io.quorate.internal.state;
 
 import io.quorate.internal.session.SessionSnapshot;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -22,9 +21,8 @@ public record SnapshotPreface(SnapshotHead head, SessionSnapshot sessions, Timer
 
     /** Skips a preface. The heap may have no room for a second copy of the sessions and the timers. */
     static void skip(InputStream from) throws IOException {
-        DataInputStream in = new DataInputStream(from);
-        SnapshotHead.read(in);
-        SessionSnapshot.skip(in);
-        Timers.Kept.skip(in);
+        SnapshotHead.read(from);
+        SessionSnapshot.skip(from);
+        Timers.Kept.skip(from);
     }
 }

@@ -8,7 +8,6 @@ import io.quorate.spi.MalformedException;
 import io.quorate.spi.support.Randomness;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -86,11 +85,7 @@ class SessionTableTest {
 
     private static SessionTable table(byte[] bytes) throws IOException {
         SessionTable table = new SessionTable();
-        ByteArrayInputStream read = new ByteArrayInputStream(bytes);
-        table.become(SessionSnapshot.read(read));
-        DataInputStream skipped = new DataInputStream(new ByteArrayInputStream(bytes));
-        SessionSnapshot.skip(skipped);
-        assertThat(skipped.available()).as("the bytes after a skip").isEqualTo(read.available());
+        table.become(SessionSnapshot.read(new ByteArrayInputStream(bytes)));
         return table;
     }
 

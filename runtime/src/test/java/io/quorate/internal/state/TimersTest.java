@@ -1,16 +1,19 @@
 package io.quorate.internal.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.internal.data.ClusterTime;
+import io.quorate.spi.MalformedException;
 import io.quorate.spi.support.Randomness;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -114,10 +117,24 @@ class TimersTest {
         assertThat(due(restored, at(1_000, 1_000), 10)).containsExactly(timer);
         assertThat(restored.take(timer, at(1_000, 1_000))).contains(COMMAND);
         assertThat(restored.at(1, COMMAND)).isEqualTo(timer + 1);
+    }
 
-        DataInputStream skipped = new DataInputStream(new ByteArrayInputStream(snapshot.toByteArray()));
-        Timers.Kept.skip(skipped);
-        assertThat(skipped.available()).as("the bytes after a skip").isZero();
+    @Test
+    void aSkipEndsAfterTheTimersAndNoticesZeroedOnes() throws IOException {
+        after(50);
+        after(100);
+        ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+        timers.kept().write(snapshot);
+        snapshot.write(7);
+        byte[] bytes = snapshot.toByteArray();
+        ByteArrayInputStream in = new ByteArrayInputStream(bytes);
+        Timers.Kept.skip(in);
+        assertThat(in.readAllBytes()).containsExactly(7);
+
+        int head = Integer.BYTES + ByteBuffer.wrap(bytes).getInt();
+        Arrays.fill(bytes, head, bytes.length, (byte) 0);
+        assertThatThrownBy(() -> Timers.Kept.skip(new ByteArrayInputStream(bytes)))
+                .isInstanceOf(MalformedException.class);
     }
 
     /** Compares many random calls with a simple map. */
