@@ -94,6 +94,7 @@ final class MemberChanges {
         }
         SortedMap<NodeId, String> listed = new TreeMap<>(old.listed());
         listed.put(old.id, SimMachines.member(old).address());
+        loseWaiting(old.id);
         newcomers.add(machines.start(old.id, old.place, listed));
         return Optional.of(replacement(old.id));
     }
@@ -353,11 +354,15 @@ final class MemberChanges {
                 : name;
     }
 
-    private SimNode start(NodeId name, NodeId place) {
-        // With two empty directories under one name, a change is rightly refused.
+    /** With two empty directories under one name, a change is rightly refused. */
+    private void loseWaiting(NodeId name) {
         machines.all().stream()
                 .filter(one -> one.id.equals(name) && SimMachines.isBlank(one))
                 .forEach(machines::lose);
+    }
+
+    private SimNode start(NodeId name, NodeId place) {
+        loseWaiting(name);
         List<SimNode> known = machines.present(now.voters()).stream()
                 .filter(member -> !member.id.equals(name))
                 .toList();
