@@ -1,5 +1,11 @@
 package io.quorate.internal.config;
 
+import static org.apache.commons.io.ByteOrderMark.UTF_16BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_16LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_8;
+
 import com.typesafe.config.ConfigOrigin;
 import java.io.ByteArrayInputStream;
 import java.io.File;
@@ -11,7 +17,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.commons.io.IOUtils;
-import org.apache.commons.io.input.XmlStreamReader;
+import org.apache.commons.io.input.BOMInputStream;
 
 /**
  * The text of a configuration file.
@@ -29,7 +35,10 @@ record ConfigurationText(String text, int bytes) {
     static ConfigurationText read(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-            String text = IOUtils.toString(new XmlStreamReader(new ByteArrayInputStream(bytes)));
+            // Not XmlStreamReader: concurrent calls sort its one array of marks, and lose some of them.
+            BOMInputStream marked =
+                    new BOMInputStream(new ByteArrayInputStream(bytes), UTF_8, UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE);
+            String text = IOUtils.toString(marked, marked.hasBOM() ? marked.getBOMCharsetName() : "UTF-8");
             // In HOCON, a lone CR would not end a comment. Joined files have a mark at the start of each part.
             return new ConfigurationText(text.replaceAll("\r\n?", "\n").replaceAll("(?m)^\ufeff+", ""), bytes.length);
         }
