@@ -63,6 +63,14 @@ class JobWorkerTest {
         return outputs;
     }
 
+    private List<String> outputs() throws IOException {
+        List<String> outputs = new ArrayList<>();
+        for (Path output : workers.keySet()) {
+            outputs.add(Files.readString(output));
+        }
+        return outputs;
+    }
+
     @Test
     void eachJobIsFinishedOnceAlthoughAWorkerIsKilled() throws IOException {
         String address = FreePorts.address();
@@ -70,7 +78,9 @@ class JobWorkerTest {
             for (int i = 0; i < 3; i++) {
                 startWorker(address);
             }
-            soon.untilAsserted(() -> assertThat(printed("waiting for jobs")).hasSize(3));
+            soon.untilAsserted(() -> assertThat(printed("waiting for jobs"))
+                    .as("the workers that wait, of %s", outputs())
+                    .hasSize(3));
 
             service.propose(new Create(LONG_JOB)).join().orThrow();
             Path killed = soon.until(() -> printed("began: " + LONG_JOB), found -> !found.isEmpty())
