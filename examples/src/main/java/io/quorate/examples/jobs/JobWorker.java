@@ -9,21 +9,18 @@ import io.quorate.examples.jobs.JobService.Done;
 import io.quorate.examples.jobs.JobService.FreeJob;
 import io.quorate.examples.jobs.JobService.Job;
 import io.quorate.examples.jobs.JobService.Renew;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /** Does jobs in a process of its own. If it dies, its loan ends, and another worker gets the job. */
 public final class JobWorker {
     private static final int LOAN_SECONDS = 3;
-    /** Many workers that start at once on a busy machine need longer to connect than the default deadline. */
-    private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     private JobWorker() {}
 
     /** Works until the process ends or the thread is interrupted. The arguments are addresses of nodes; one is enough. */
     public static void main(String... addresses) {
-        try (Client<JobService> jobs = Clients.to(addresses).deadline(DEADLINE).connect(JobService.MACHINE)) {
+        try (Client<JobService> jobs = Clients.to(addresses).connect(JobService.MACHINE)) {
             System.out.println("waiting for jobs");
             while (true) {
                 try {

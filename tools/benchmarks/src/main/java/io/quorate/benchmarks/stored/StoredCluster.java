@@ -25,8 +25,6 @@ final class StoredCluster implements AutoCloseable {
     private static final List<String> RIGHTS =
             List.of("Fill", "Touch", "SlowTouch", "Stall", "Scatter", "Scan", "SlowGet", "coordination");
 
-    private static final Duration FIRST_HANDSHAKE = Duration.ofMinutes(1);
-
     private final StoredTrial.Settings settings;
     private final List<NodeHandle> nodes;
 
@@ -112,17 +110,12 @@ final class StoredCluster implements AutoCloseable {
     }
 
     Client<Table> connect() {
-        return connect(Clients.to(members().stream().map(NodeHandle::address).toArray(String[]::new)));
+        return Clients.to(members().stream().map(NodeHandle::address).toArray(String[]::new))
+                .connect(machine());
     }
 
     Client<Table> connect(NodeHandle node, Duration deadline) {
-        return connect(Clients.to(node.address()).deadline(deadline));
-    }
-
-    /** The first handshake of cold JVMs can outlast the deadline that the measured requests need, so another client makes it. */
-    private Client<Table> connect(Clients clients) {
-        clients.deadline(FIRST_HANDSHAKE).connect(machine()).close();
-        return clients.connect(machine());
+        return Clients.to(node.address()).deadline(deadline).connect(machine());
     }
 
     private StateMachine<Table> machine() {
