@@ -42,14 +42,9 @@ public final class ClientDialer implements Dialer {
         return new ClientDialer(CredentialSource.readNow(directory, Role.CLIENT));
     }
 
-    /** Reads the credentials before the client's deadline begins. The first ones of a process take seconds on a busy machine. */
     @Override
     public Dialer forClients() {
-        try {
-            source.ofVisitor(Role.CLIENT, true);
-        } catch (IOException e) {
-            // A dial that needs them tries again, and reports the problem.
-        }
+        source.readAhead();
         return this;
     }
 

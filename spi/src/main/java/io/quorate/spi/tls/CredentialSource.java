@@ -166,6 +166,15 @@ public final class CredentialSource {
         return Optional.ofNullable(visitors.get(role));
     }
 
+    /** Reads a client's credentials before its deadline begins. The first ones of a process take seconds on a busy machine. */
+    public void readAhead() {
+        try {
+            ofVisitor(Role.CLIENT, true);
+        } catch (IOException e) {
+            // A connection that needs them tries again, and reports the problem.
+        }
+    }
+
     private Optional<Credentials> first(Role role) throws IOException {
         String name = role == Role.CLIENT ? "anonymous" : CertifiedName.SECRET_ADMINISTRATOR.name();
         try {

@@ -1,5 +1,6 @@
 package io.quorate.transport.grpc;
 
+import io.quorate.spi.plugin.Dialer;
 import io.quorate.spi.stream.StreamDialer;
 import io.quorate.spi.tls.CredentialSource;
 import java.util.Optional;
@@ -9,6 +10,8 @@ import java.util.Optional;
  * Thread-safe.
  */
 public final class GrpcDialer extends StreamDialer {
+    private final CredentialSource source;
+
     /** Creates a dialer, which finds the secret as any client does unless {@code Clients.tls} names a directory. */
     public GrpcDialer() {
         this(CredentialSource.of(Optional.empty()));
@@ -21,5 +24,12 @@ public final class GrpcDialer extends StreamDialer {
      */
     public GrpcDialer(CredentialSource source) {
         super(GrpcStreams.ofClient(source));
+        this.source = source;
+    }
+
+    @Override
+    public Dialer forClients() {
+        source.readAhead();
+        return super.forClients();
     }
 }
