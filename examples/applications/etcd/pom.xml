@@ -20,7 +20,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-starter</artifactId><version>0.10.0</version></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-starter</artifactId><version>0.11.0</version></dependency>
     <!-- Only for its generated messages and stubs, so that the build needs no protoc. -->
     <dependency>
       <groupId>io.etcd</groupId><artifactId>jetcd-grpc</artifactId><version>0.8.7</version>
@@ -30,7 +30,7 @@
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>2.0.20</version></dependency>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-testkit</artifactId><version>0.10.0</version><scope>test</scope></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-testkit</artifactId><version>0.11.0</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>3.27.7</version><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.3.0</version><scope>test</scope></dependency>

@@ -7,7 +7,7 @@ repositories {
     mavenCentral()
 }
 dependencies {
-    implementation(platform("io.quorate:quorate-bom:0.10.0"))
+    implementation(platform("io.quorate:quorate-bom:0.11.0"))
     implementation("io.quorate:quorate-starter")
     testImplementation("io.quorate:quorate-testkit")
 }

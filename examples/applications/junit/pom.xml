@@ -23,7 +23,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>io.quorate</groupId><artifactId>quorate-bom</artifactId><version>0.10.0</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.quorate</groupId><artifactId>quorate-bom</artifactId><version>0.11.0</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -13,13 +13,13 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-starter</artifactId><version>0.10.0</version></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-starter</artifactId><version>0.11.0</version></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>11.8.1</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>2.0.20</version></dependency>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-testkit</artifactId><version>0.10.0</version><scope>test</scope></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-testkit</artifactId><version>0.11.0</version><scope>test</scope></dependency>
     <dependency>
-      <groupId>io.quorate</groupId><artifactId>quorate-cli</artifactId><version>0.10.0</version><scope>test</scope>
+      <groupId>io.quorate</groupId><artifactId>quorate-cli</artifactId><version>0.11.0</version><scope>test</scope>
       <exclusions><exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope></dependency>

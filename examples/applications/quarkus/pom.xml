@@ -24,7 +24,7 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-starter</artifactId>
-      <version>0.10.0</version>
+      <version>0.11.0</version>
     </dependency>
   </dependencies>
 

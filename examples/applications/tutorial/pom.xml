@@ -11,10 +11,10 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-starter</artifactId><version>0.10.0</version></dependency>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-store-sqlite</artifactId><version>0.10.0</version></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-starter</artifactId><version>0.11.0</version></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-store-sqlite</artifactId><version>0.11.0</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>2.0.20</version></dependency>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-testkit</artifactId><version>0.10.0</version><scope>test</scope></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-testkit</artifactId><version>0.11.0</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope></dependency>
   </dependencies>
 

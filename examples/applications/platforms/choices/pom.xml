@@ -7,9 +7,9 @@
   <artifactId>choices</artifactId>
 
   <dependencies>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-starter</artifactId><version>0.10.0</version></dependency>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-transport-grpc</artifactId><version>0.10.0</version></dependency>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-storage-memory</artifactId><version>0.10.0</version></dependency>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-leader-election-pulse</artifactId><version>0.10.0</version></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-starter</artifactId><version>0.11.0</version></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-transport-grpc</artifactId><version>0.11.0</version></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-storage-memory</artifactId><version>0.11.0</version></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-leader-election-pulse</artifactId><version>0.11.0</version></dependency>
   </dependencies>
 </project>

@@ -7,8 +7,8 @@
   <artifactId>client-cluster</artifactId>
 
   <dependencies>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-client</artifactId><version>0.10.0</version></dependency>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-starter</artifactId><version>0.10.0</version></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-client</artifactId><version>0.11.0</version></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-starter</artifactId><version>0.11.0</version></dependency>
     <dependency><groupId>io.quorate.applications</groupId><artifactId>client</artifactId><version>1</version></dependency>
   </dependencies>
 </project>

@@ -7,6 +7,6 @@
   <artifactId>client</artifactId>
 
   <dependencies>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-client</artifactId><version>0.10.0</version></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-client</artifactId><version>0.11.0</version></dependency>
   </dependencies>
 </project>

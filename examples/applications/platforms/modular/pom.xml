@@ -7,8 +7,8 @@
   <artifactId>modular</artifactId>
 
   <dependencies>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-starter</artifactId><version>0.10.0</version></dependency>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-testkit</artifactId><version>0.10.0</version><scope>test</scope></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-starter</artifactId><version>0.11.0</version></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-testkit</artifactId><version>0.11.0</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>6.1.3</version><scope>test</scope></dependency>
   </dependencies>
 </project>

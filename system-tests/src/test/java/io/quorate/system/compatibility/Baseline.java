@@ -21,9 +21,9 @@ public final class Baseline {
     public static final String TAG = "compatibility";
 
     /** The release that programs, nodes and clients are compared with. Stored samples cover the data of all releases. */
-    private static final String RELEASE = "0.9.0";
+    private static final String RELEASE = "0.10.0";
 
-    private static final String RELEASE_COMMIT = "171e88ac";
+    private static final String RELEASE_COMMIT = "083a0e00";
 
     private static final Path CACHE = Repository.ROOT.resolve(".quorate/baselines");
     private static final Map<String, Baseline> KNOWN = new ConcurrentHashMap<>();
@@ -37,6 +37,11 @@ public final class Baseline {
     /** Returns the newest release, to which a node of the present build can return. Builds nothing. */
     public static Baseline newest() {
         return of(RELEASE_COMMIT);
+    }
+
+    /** Returns 0.9.0, the last release without secrets, events and shared objects. Builds nothing. */
+    public static Baseline ninth() {
+        return of("171e88ac");
     }
 
     /** Returns any commit of this repository, named by its hash. Builds nothing. */

@@ -65,7 +65,7 @@ class BaselineTest {
 
     @Test
     void aReleaseIsKnownByItsNameAndByItsCommit() {
-        assertThat(Baseline.of("171e88ac")).isSameAs(Baseline.newest()).hasToString("0.9.0");
+        assertThat(Baseline.of("083a0e00")).isSameAs(Baseline.newest()).hasToString("0.10.0");
         assertThat(Baseline.of(COMMIT)).hasToString(COMMIT);
     }
 

@@ -50,7 +50,7 @@ class KvUpgradeTest {
 
     private static void upgrade(KvCluster cluster, String node) {
         cluster.kill(node);
-        cluster.start(node, "quorate.transport-tcp.tls.plain = accepted\n");
+        cluster.start(node, "");
         awaitAll(cluster);
     }
 

@@ -8,10 +8,8 @@ import io.quorate.cli.Main;
 import io.quorate.internal.admin.AdminClient;
 import io.quorate.internal.admin.NodeView;
 import io.quorate.spi.plugin.Dialer;
-import io.quorate.spi.tls.CredentialSource;
 import io.quorate.system.compatibility.Baseline;
 import io.quorate.testkit.FreePorts;
-import io.quorate.transport.tcp.TcpDialer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -52,9 +50,7 @@ class LongDownloadsTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private static final Pattern FETCHES = Pattern.compile("fetches the snapshot");
-    /** The second form is the baseline's. */
-    private static final Pattern DOWNLOADED =
-            Pattern.compile("download of the snapshot at index \\d+ (is complete|ended: PUBLISHED)");
+    private static final Pattern DOWNLOADED = Pattern.compile("download of the snapshot at index \\d+ is complete");
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -144,11 +140,7 @@ class LongDownloadsTest {
             }
         }
         for (String node : KvCluster.NODES) {
-            if (olderNodes.containsKey(node)) {
-                new AdminClient(new TcpDialer(CredentialSource.none()), address(node), TIMEOUT).snapshot();
-            } else {
-                admin(node, Stream.of("snapshot"));
-            }
+            admin(node, Stream.of("snapshot"));
         }
         cluster.addLaterNode("n4", newHost());
         cluster.addLaterNode("n5", newHost());
@@ -163,7 +155,7 @@ class LongDownloadsTest {
         if (olderNodes.containsKey(node)) {
             cluster.start(node, olderNodes.get(node).classPathWithExamples());
         } else {
-            cluster.start(node, olderNodes.isEmpty() ? "" : "quorate.transport-tcp.tls.plain = accepted\n");
+            cluster.start(node, "");
         }
     }
 

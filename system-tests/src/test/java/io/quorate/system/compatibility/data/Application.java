@@ -26,7 +26,10 @@ enum Application {
     /** The ledger in a {@link RestoredCopy} that was rolled forward to a point in the original's log. */
     POINT("Ledger", "", false),
     /** The ledger with its log in a {@code TableStorage}, which needs the examples on the class path. */
-    TABLES("Ledger", "", false);
+    TABLES("Ledger", "", false),
+    /** An application with {@link WrittenEvents}. */
+    EVENTS_MEMORY("second.next.Orders", "", false),
+    EVENTS_SQLITE("second.next.Orders$BesideDatabase", "", true);
 
     private final String program;
     /** The right that remote clients need for its own commands; empty if it has no such clients. */

@@ -34,12 +34,14 @@ record Build(String name, Path program, List<Path> libraries, Setup setup) {
     private static final Path MODULE = Repository.ROOT.resolve("system-tests");
     private static final Map<Baseline, Path> PROGRAMS = new ConcurrentHashMap<>();
 
-    Build(String name, Path program, List<Path> libraries) {
-        this(name, program, libraries, Setup.INHERITED);
+    static Build of(Baseline release) {
+        Setup setup = isNewest(release) ? Setup.INHERITED : Setup.PLAINTEXT;
+        return new Build(release.name(), PROGRAMS.computeIfAbsent(release, Build::compile), release.classPath(), setup);
     }
 
-    static Build of(Baseline release) {
-        return new Build(release.name(), PROGRAMS.computeIfAbsent(release, Build::compile), release.classPath());
+    /** All other releases that the tests run lack secrets and events. */
+    private static boolean isNewest(Baseline release) {
+        return release.equals(Baseline.newest());
     }
 
     /** Returns a release with its examples, which include further plugins. */
@@ -47,14 +49,13 @@ record Build(String name, Path program, List<Path> libraries, Setup setup) {
         List<Path> libraries = Stream.concat(release.classPath().stream(), release.classPathWithExamples().stream())
                 .distinct()
                 .toList();
-        return new Build(release.name(), of(release).program, libraries);
+        Build plain = of(release);
+        return new Build(plain.name, plain.program, libraries, plain.setup);
     }
 
     /** Returns the present build with its own classes of the program. Needs no history. */
     static Build present() {
-        return new Build(PRESENT, MODULE.resolve("target/test-classes"), List.of())
-                .upgraded()
-                .with(Setup.INHERITED);
+        return new Build(PRESENT, MODULE.resolve("target/test-classes"), List.of(), Setup.INHERITED).upgraded();
     }
 
     /** Returns the present build with the program of this one, set up to run beside it. */
@@ -62,7 +63,7 @@ record Build(String name, Path program, List<Path> libraries, Setup setup) {
         List<Path> present = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .toList();
-        return new Build(PRESENT, program, present, Setup.BESIDE_PLAINTEXT);
+        return new Build(PRESENT, program, present, setup == Setup.PLAINTEXT ? Setup.BESIDE_PLAINTEXT : setup);
     }
 
     Build with(Setup other) {
@@ -88,7 +89,7 @@ record Build(String name, Path program, List<Path> libraries, Setup setup) {
         String classPath = joined(release.classPath());
         Path sources = MODULE.resolve("src/test/java")
                 .resolve(Host.class.getPackageName().replace('.', '/'));
-        try (Stream<Path> files = Files.walk(sources, 2)) {
+        try (Stream<Path> files = Files.walk(sources, isNewest(release) ? 3 : 2)) {
             Path classes =
                     Files.createDirectories(MODULE.resolve("target/programs").resolve(release.commit()));
             Files.copy(

@@ -13,19 +13,18 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that still run the latest release hold up neither a change nor a stop. */
+/** Members that still run an earlier release hold up neither a change nor a stop. */
 @Tag(Baseline.TAG)
 @Timeout(300)
 class ChangesBesideReleaseTest {
     private static final String AUTOPILOT = "quorate.autopilot.voters = 3\n";
-
-    private final Build release = Build.of(Baseline.newest());
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
     @Test
     void releasedNodesTakeAllVotesAlthoughTheyCannotConfirmTheirLinks() throws IOException {
+        Build release = Build.of(Baseline.ninth());
         try (ChangingCluster cluster = new ChangingCluster(directory, "raft")) {
             List<Node> first = cluster.form(cluster.launch(release.upgraded()), "n1", "n2", "n3");
             HostProcess old = cluster.launch(release);
@@ -43,6 +42,7 @@ class ChangesBesideReleaseTest {
 
     @Test
     void aClosingVoterGivesItsVoteToAReleasedStandbyUnderAReleasedLeader() throws IOException {
+        Build release = Build.of(Baseline.newest());
         try (ChangingCluster cluster = new ChangingCluster(directory, "omnipaxos")) {
             HostProcess old = cluster.launch(release);
             List<Node> voters = cluster.form(old, "n1", "n2", "n3");

@@ -162,6 +162,6 @@ class FalseAlarmsTest {
                         "%s must use only the API of release %s:%n%s",
                         sources, RELEASE, errors.toString(StandardCharsets.UTF_8))
                 .isZero();
-        return new Build(RELEASE, classes, release.classPath());
+        return new Build(RELEASE, classes, release.classPath(), Setup.PLAINTEXT);
     }
 }

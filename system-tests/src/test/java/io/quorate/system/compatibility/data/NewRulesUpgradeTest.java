@@ -51,7 +51,7 @@ class NewRulesUpgradeTest {
     @MethodSource("protocols")
     void aConsumerIsRefusedByAReleasedNodeAndGoesOnAfterItsUpgrade(String protocol) throws IOException {
         Cluster cluster = Cluster.create(directory, protocol, protocol, Application.SQLITE, "");
-        Build release = Build.of(Baseline.newest());
+        Build release = Build.of(Baseline.ninth());
         try (HostProcess old = new HostProcess(release, directory.resolve("release.log"));
                 HostProcess present = new HostProcess(release.upgraded(), directory.resolve("present.log"))) {
             cluster.start(old);

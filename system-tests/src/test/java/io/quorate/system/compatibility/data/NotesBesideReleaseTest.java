@@ -40,7 +40,7 @@ class NotesBesideReleaseTest {
     }
 
     private void upgradeAndRollBack(Cluster cluster) throws IOException {
-        Build release = Build.of(Baseline.newest());
+        Build release = Build.of(Baseline.ninth());
         Path oldLog = directory.resolve("old.log");
         Path presentLog = directory.resolve("present.log");
         Node n1 = cluster.node(1);

@@ -33,10 +33,10 @@ class ReleasedClientTest {
         }
     }
 
-    /** The baseline's client does not know the mark that these nodes add to their descent. */
+    /** A client of 0.9.0 does not know the mark that these nodes add to their descent. */
     @Test
     void aReleasedClientFollowsARestartOfNodesInMemory() throws IOException {
-        Build release = Build.of(Baseline.newest());
+        Build release = Build.of(Baseline.ninth());
         try (HostProcess old = new HostProcess(release, directory.resolve("release.log"));
                 HostProcess present = new HostProcess(release.upgraded(), directory.resolve("present.log"))) {
             String inMemory = "quorate.storage = memory\n";

@@ -4,6 +4,7 @@ import io.quorate.system.compatibility.Baseline;
 import io.quorate.system.sim.Level;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +22,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ResourceLock(Cluster.MANY)
 @Order(3)
 class ReleasedDataTest {
+    private static final List<Application> IN_GATE =
+            List.of(Application.EVERYDAY, Application.SQLITE, Application.ROCKSDB, Application.FAILING_MEMORY);
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
@@ -33,9 +37,8 @@ class ReleasedDataTest {
     @MethodSource("protocols")
     void theBaselineOpensTheDirectoriesAndTheBackupOfThePresentBuild(String protocol) throws IOException {
         Build release = Build.of(Baseline.newest());
-        List<Application> applications = Level.isDeep()
-                ? Application.usual()
-                : List.of(Application.EVERYDAY, Application.SQLITE, Application.ROCKSDB, Application.FAILING_MEMORY);
+        List<Application> applications = new ArrayList<>(List.of(Application.EVENTS_MEMORY, Application.EVENTS_SQLITE));
+        applications.addAll(Level.isDeep() ? Application.usual() : IN_GATE);
         try (HostProcess writer = new HostProcess(release.upgraded(), directory.resolve("writer.log"));
                 HostProcess reader = new HostProcess(release, directory.resolve("reader.log"))) {
             writer.assertRuns(release.upgraded());

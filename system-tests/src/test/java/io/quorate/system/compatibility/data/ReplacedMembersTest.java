@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("search")
 @Timeout(600)
 class ReplacedMembersTest {
-    private final Build present = Build.of(Baseline.newest()).upgraded().with(Setup.INHERITED);
+    private final Build present = Build.of(Baseline.newest()).upgraded();
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;

@@ -5,10 +5,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Determines where a {@link HostProcess} gets its credentials. Releases up to 0.9.0 know no secret, and use plaintext. */
+/** Determines where a {@link HostProcess} gets its credentials. */
 enum Setup {
     /** Nodes, commands and clients use the secret that all tests inherit. */
     INHERITED,
+
+    /** The build is a release up to 0.9.0, which knows no secret. */
+    PLAINTEXT,
 
     /** Nodes are in the first step of the documented switch to TLS. Commands and clients still use plaintext. */
     BESIDE_PLAINTEXT,

@@ -8,11 +8,13 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.module.ModuleDescriptor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -54,7 +56,7 @@ public record StoredSamples(String release) {
     public static List<String> releases() throws IOException {
         try (Stream<Path> files = Files.list(ARCHIVES)) {
             return files.map(file -> file.getFileName().toString().replace(SUFFIX, ""))
-                    .sorted()
+                    .sorted(Comparator.comparing(ModuleDescriptor.Version::parse))
                     .toList();
         }
     }

@@ -38,6 +38,7 @@ class StoredSamplesTest {
             0.7.0 a2f00e39
             0.8.0 cc548511
             0.9.0 ef835cc4
+            0.10.0 fe57ec00
             """;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -114,6 +115,11 @@ class StoredSamplesTest {
         all.addAll(unpack("0.8.0", "copy-raft", "log-rocksdb-omnipaxos"));
         all.addAll(unpack("0.9.0", "log-failing-sqlite-raft"));
         assertOpen(all);
+    }
+
+    @Test
+    void eventsAndSharedObjectsOpen() throws IOException {
+        assertOpen(unpack("0.10.0", "events-memory-raft", "events-sqlite-omnipaxos"));
     }
 
     @Tag("search")

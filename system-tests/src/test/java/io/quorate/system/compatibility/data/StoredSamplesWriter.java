@@ -15,10 +15,10 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Writes the archive of a new release with that release's real code. It runs only by name:
+ * Writes the archive of the newest {@link Baseline} with that release's real code. It runs only by name:
  *
  * <pre>
- * ./quorate test StoredSamplesWriter -Dsamples.release=0.10.0 -Dsamples.commit=HASH
+ * ./quorate test StoredSamplesWriter
  * </pre>
  *
  * Then add the line that it prints to {@code StoredSamplesTest}. If the release has a new format, first make sure that some
@@ -34,15 +34,15 @@ class StoredSamplesWriter {
     @Test
     @Timeout(900)
     void writeTheArchiveOfARelease() throws IOException {
-        String release = System.getProperty("samples.release");
+        String release = Baseline.newest().name();
         StoredSamples samples = new StoredSamples(release);
         assertThat(samples.file()).as("samples never change").doesNotExist();
-        Build build = Build.withExamples(Baseline.of(System.getProperty("samples.commit")));
+        Build build = Build.withExamples(Baseline.newest());
         // The protocols alternate among the applications, and from one release to the next.
         int turn = Integer.parseInt(release.split("\\.")[1]);
 
         List<Application> applications = new ArrayList<>(Application.usual());
-        applications.addAll(List.of(Application.POINT, Application.TABLES));
+        applications.addAll(EnumSet.range(Application.POINT, Application.EVENTS_SQLITE));
         List<WrittenCluster> all = new ArrayList<>();
         all.addAll(writeAndKill(build, applications, (application, writer) -> data(application, turn, writer)));
         all.addAll(writeAndKill(build, WITH_WHOLE_LOG, (application, writer) -> log(application, turn + 1, writer)));

@@ -59,7 +59,7 @@ class SwitchToSecretTest {
 
     @BeforeAll
     static void launch() throws IOException {
-        Build release = Build.of(Baseline.newest());
+        Build release = Build.of(Baseline.ninth());
         Build present = release.upgraded().with(Setup.HOME);
         old = launchForNodes(release);
         upgraded = launchForNodes(present);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class UnsupportedReleasesTest {
     private static final Baseline FOURTH = Baseline.of("221d31fc");
     private static final Baseline EIGHTH = Baseline.of("b3ea3ced");
-    private static final Baseline NINTH = Baseline.of("171e88ac");
+    private static final Baseline NINTH = Baseline.ninth();
     private static final String REFUSAL = "n1 (Quorate " + Release.PRESENT.version() + ") cannot share a cluster with ";
     private static final String BOTH = REFUSAL + "n2 (Quorate 0.4.0), n3 (Quorate 0.4.0): upgrade [n2, n3] to 0.9.0";
 
@@ -59,7 +59,7 @@ class UnsupportedReleasesTest {
 
     private void form(Baseline release) throws IOException {
         // The program does not compile against 0.4.0, which lacks gRPC, but the parts that run here link with it.
-        Build build = new Build(release.name(), Build.of(NINTH).program(), release.classPath());
+        Build build = new Build(release.name(), Build.of(NINTH).program(), release.classPath(), Setup.PLAINTEXT);
         old = process(build, "old.log");
         present = process(build.upgraded(), "present.log");
         cluster = Cluster.create(directory, "orders", "raft", Application.EVERYDAY, "");

@@ -27,6 +27,7 @@ record WrittenCluster(Cluster cluster, WrittenData data) {
         return switch (cluster.application()) {
             case FAILING_MEMORY, FAILING_SQLITE, FAILING_ROCKSDB -> WrittenFailures.write(cluster, writer);
             case REFUSALS -> RefusedCommands.writeIntoLog(cluster, writer);
+            case EVENTS_MEMORY, EVENTS_SQLITE -> WrittenEvents.write(cluster, writer);
             case COPY -> RestoredCopy.make(cluster, writer, writer);
             default -> WrittenContents.write(cluster, writer);
         };

@@ -17,6 +17,7 @@ import java.io.IOException;
     @JsonSubTypes.Type(name = "members", value = WrittenMembers.class),
     @JsonSubTypes.Type(name = "refusals", value = RefusedCommands.class),
     @JsonSubTypes.Type(name = "copy", value = RestoredCopy.class),
+    @JsonSubTypes.Type(name = "events", value = WrittenEvents.class),
     @JsonSubTypes.Type(name = "log", value = WholeLog.class),
     @JsonSubTypes.Type(name = "change", value = InterruptedChange.class),
     @JsonSubTypes.Type(name = "undecided", value = UndecidedFailure.class)

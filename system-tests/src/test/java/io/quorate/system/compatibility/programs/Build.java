@@ -35,7 +35,11 @@ final class Build implements AutoCloseable {
         for (String id : release.artifacts()) {
             artifacts.add(Artifact.ofJar(id, release.jar(id)));
         }
-        return new Build(artifacts, release.classPath());
+        // The testkit's contracts need JUnit, which their users provide.
+        Stream<Path> junit =
+                ownClassPath().filter(jar -> jar.getFileName().toString().startsWith("junit-"));
+        return new Build(
+                artifacts, Stream.concat(release.classPath().stream(), junit).toList());
     }
 
     /** Reads the compiled classes and not the jars, because {@code mvn test} makes no jars. */
@@ -54,10 +58,12 @@ final class Build implements AutoCloseable {
             String name = module.text("properties/module.name").orElse("");
             artifacts.add(Artifact.ofDirectory(module, manifestEntry.replace("${module.name}", name), classes));
         }
-        String classPath = System.getProperty("java.class.path");
-        return new Build(
-                artifacts,
-                Stream.of(classPath.split(File.pathSeparator)).map(Path::of).toList());
+        return new Build(artifacts, ownClassPath().toList());
+    }
+
+    private static Stream<Path> ownClassPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(Path::of);
     }
 
     /** Returns the modules of the present sources that the BOM lists and that Maven deploys. */

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  *       and {@code ChangeRequest}.
  *   <li>A documented type's public member or nested type is documented if the manual has its name as a word.
  *       Constructors, interface methods, abstract and protected members, record components and enum constants always are.
- *   <li>Outside {@code internal}, a member whose signature names an internal type never is, except {@code Quorate.with}.
+ *   <li>Outside {@code internal}, a member whose signature names an internal type never is.
  *   <li>Nor is a type or member with the Javadoc tag {@code hidden}.
  *   <li>Public supertypes, permitted subtypes and the types in documented signatures are documented too.
  * </ol>
@@ -37,12 +37,6 @@ import java.util.stream.Stream;
 final class PublishedTypes {
     private static final Set<String> DOCUMENTED_INTERNALS =
             Set.of("io.quorate.internal.admin.AdminClient", "io.quorate.internal.change.ChangeRequest");
-
-    /** The manual's programs call this method, although it returns an internal type in 0.9.0. */
-    private static final String WITH = "io.quorate.Quorate.with";
-
-    /** This method is public only because {@code cli} calls it. The manual has its name as an ordinary word. */
-    private static final String FOR_CLI = "io.quorate.internal.config.ReplicaBuilder.directory";
 
     private static final Pattern TYPE_NAME = Pattern.compile("io\\.quorate(\\.[a-z]\\w*)*\\.[A-Z][\\w$]*");
 
@@ -82,13 +76,11 @@ final class PublishedTypes {
 
     /** Tells whether a member that a documented type declares or inherits is documented. */
     boolean documents(Class<?> type, Member member) {
-        String name = type.getName() + "." + member.getName();
         return isAccessible(member.getModifiers())
                 && !member.isSynthetic()
                 && !manual.hidden().contains(member)
-                && !name.equals(FOR_CLI)
                 && (isAlwaysDocumented(member) || manual.showsMember(type, member.getName()))
-                && (internalsIn(type, member).isEmpty() || name.equals(WITH));
+                && internalsIn(type, member).isEmpty();
     }
 
     static boolean isAccessible(int modifiers) {

@@ -17,7 +17,8 @@ import java.util.concurrent.Executors;
 
 /**
  * A process that runs replicas for a test. This package and its direct subpackages are compiled against each release that a
- * test runs, so they may use only the published API of the oldest one. The stored samples contain their types, so a registered
+ * test runs, so they may use only the published API of the oldest one. Deeper packages may use that of the newest one.
+ * The stored samples contain their types, so a registered
  * class must keep its name, its fields and its effect.
  *
  * <p>A request is a line on standard input: a number, an operation and its arguments, separated by tabs. The answer is
