@@ -11,31 +11,41 @@ import org.slf4j.LoggerFactory;
 
 /** Collects the log lines of this package. */
 final class LogLines {
+    private static final GuardedLogger MARKS = new GuardedLogger(LogLines.class);
+    private static final String BEGIN = "the beginning of the collected lines";
     private static final String END = "the end of the collected lines";
 
     private LogLines() {}
 
-    /** Returns what some work logs at INFO level or above. */
-    static List<String> of(Runnable work) {
+    /** Returns what some work logs on this thread, at INFO level or above. Calls take turns, because they share the level. */
+    static synchronized List<String> of(Runnable work) {
+        String thread = Thread.currentThread().getName();
         Logger logger = (Logger) LoggerFactory.getLogger(LogLines.class.getPackageName());
         CompletableFuture<List<String>> lines = new CompletableFuture<>();
         ListAppender<ILoggingEvent> appender = new ListAppender<>() {
             @Override
             protected void append(ILoggingEvent event) {
-                if (event.getMessage().equals(END)) {
+                if (!event.getThreadName().equals(thread)) {
+                    return; // Other tests run at the same time.
+                }
+                if (event.getMessage().equals(BEGIN)) {
+                    list.clear();
+                } else if (event.getMessage().equals(END)) {
                     lines.complete(list.stream()
                             .map(ILoggingEvent::getFormattedMessage)
                             .toList());
+                } else {
+                    super.append(event);
                 }
-                super.append(event);
             }
         };
         appender.start();
         logger.setLevel(Level.INFO);
         logger.addAppender(appender);
         try {
+            MARKS.info(BEGIN); // Another thread writes the lines, in their order.
             work.run();
-            new GuardedLogger(LogLines.class).info(END); // Another thread writes the lines, in their order.
+            MARKS.info(END);
             return lines.join();
         } finally {
             logger.detachAppender(appender);

@@ -21,9 +21,11 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** Recovery of a damaged directory. It removes an unfinished write with a warning, and refuses all other damage. */
+@Isolated("counts the lines of a logger that other tests use")
 final class DamageTest {
     private static final String FIRST = "segment-0000000001.log";
     private static final String SECOND = "segment-0000000002.log";

@@ -28,6 +28,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -35,6 +36,7 @@ import org.slf4j.LoggerFactory;
  * affected.
  */
 @Tag("slow")
+@Isolated("counts the lines of a logger that other tests use")
 final class OverloadTest extends TcpCase {
     private static final int MIB = 1 << 20;
 
