@@ -15,12 +15,18 @@ final class LogLines {
     private static final String BEGIN = "the beginning of the collected lines";
     private static final String END = "the end of the collected lines";
 
+    /** SLF4J holds this lock while it initializes itself, and gives other threads substitute loggers until then. */
+    private static final Object INITIALIZATION = LoggerFactory.class;
+
     private LogLines() {}
 
     /** Returns what some work logs on this thread, at INFO level or above. Calls take turns, because they share the level. */
     static synchronized List<String> of(Runnable work) {
         String thread = Thread.currentThread().getName();
-        Logger logger = (Logger) LoggerFactory.getLogger(LogLines.class.getPackageName());
+        Logger logger;
+        synchronized (INITIALIZATION) {
+            logger = (Logger) LoggerFactory.getLogger(LogLines.class.getPackageName());
+        }
         CompletableFuture<List<String>> lines = new CompletableFuture<>();
         ListAppender<ILoggingEvent> appender = new ListAppender<>() {
             @Override
