@@ -559,12 +559,6 @@ class ClientServerTest extends ConfCase {
     }
 
     @Test
-    void aClientThatAsksForResultsIsPointedToEvents() {
-        serve();
-        assertRefused(admitted("writer").ask(new Pull(1, 0, true)), "read them with events(");
-    }
-
-    @Test
     void theWaitsOfAClientEndWhenItLeaves() {
         serve();
         FakeClient client = admitted("writer");

@@ -22,10 +22,6 @@ import org.junit.jupiter.api.Test;
 final class IncompatibleReleaseTest extends TcpCase {
     private static final Release OLD = new Release("0.4.0", 1, 2);
 
-    /** The sentence of that release, which it sends before it compares the clusters. */
-    private static final String REFUSAL = "n2 runs release 0.4.0 (formats 1 to 2), the node that dials it runs "
-            + Release.PRESENT + "; upgrade n2 first, to a release that also knows format 3";
-
     private final List<String> reports = new CopyOnWriteArrayList<>();
     private final String address = FreePorts.address();
     private final TcpTransport transport = new TcpTransport(new Settings().build());
@@ -80,26 +76,26 @@ final class IncompatibleReleaseTest extends TcpCase {
         }
     }
 
-    /** Refuses all greetings, and answers a number of probes. */
-    private void answerProbes(int count, Handshake.Answer answer) throws IOException {
-        for (int left = count; left > 0; ) {
-            try (RawSocket socket = new RawSocket(peer.accept())) {
-                ByteBuffer head = ByteBuffer.wrap(socket.read(Handshake.HEAD_BYTES));
-                socket.read(head.getInt(8));
-                boolean isProbe = head.getInt(4) == Handshake.VISIT_FORMAT;
-                Handshake.Answer refusal = new Handshake.Refused(RefusalReason.UNKNOWN_FORMAT, REFUSAL);
-                socket.send(Handshake.bytes(isProbe ? answer : refusal, OLD).array());
-                left -= isProbe ? 1 : 0;
-            }
+    private void refuse(Handshake.Answer refusal) throws IOException {
+        try (RawSocket dialed = new RawSocket(peer.accept())) {
+            assertThat(dialed.expected()).isEqualTo(N2);
+            dialed.send(Handshake.bytes(refusal, OLD).array());
         }
     }
 
     @Test
-    void aRefusingNodeIsReportedOnlyIfItBelongsToTheCluster() throws IOException {
-        answerProbes(3, ConnectionAcceptor.wrongCluster("billing", "orders"));
+    void aRefusingNodeIsReportedOnlyIfItIsThePeer() throws IOException {
+        refuse(ConnectionAcceptor.wrongCluster("billing", "orders"));
+        refuse(mismatchOf("n3"));
+        // The transport dials again only after it has handled the previous refusal.
+        refuse(ConnectionAcceptor.wrongCluster("billing", "orders"));
         assertThat(reports).isEmpty();
-        answerProbes(1, new Handshake.Welcome(RawSocket.hello("orders", "n2", 1)));
+        refuse(mismatchOf("n2"));
         await("a report", () -> !reports.isEmpty());
-        assertThat(reports).containsOnly("n2 0.4.0");
+        assertThat(reports).containsExactly("n2 0.4.0");
+    }
+
+    private static Handshake.Answer mismatchOf(String node) {
+        return new Handshake.Refused(RefusalReason.UNKNOWN_FORMAT, OLD.mismatch(node, "n1", Release.PRESENT));
     }
 }

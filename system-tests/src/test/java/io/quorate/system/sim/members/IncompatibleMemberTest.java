@@ -52,11 +52,12 @@ class IncompatibleMemberTest {
         cluster.restart("n1");
         awaitHealth(Health.State.WAITING_FOR_MEMBERS);
         report("n2", OLD);
-        report("n3", new Release("7.1-of-the-application", 1, 1));
+        report("n3", new Release("0.3.0", 1, 2));
         assertThat(health().detail())
                 .contains(
                         "if this directory is the newest",
-                        OWN + "n2 (Quorate 0.4.0), n3 (Quorate 0.2.0 or older): upgrade [n2, n3] to 0.9.0");
+                        OWN
+                                + "n2 (Quorate 0.4.0), n3 (Quorate 0.3.0): upgrade [n2, n3], as docs/upgrades.md describes");
         for (Operation request : List.of(cluster.propose("n1", "early"), cluster.read("n1"))) {
             cluster.runUntil(() -> request.outcome().isPresent(), 30_000);
             assertThat(request.outcome().orElseThrow()).asString().contains("Dropped", OWN + "n2 (Quorate 0.4.0)");
@@ -64,7 +65,7 @@ class IncompatibleMemberTest {
 
         cluster.restart("n2");
         awaitHealth(Health.State.SERVING);
-        assertThat(health().detail()).contains(OWN + "n3 (Quorate 0.2.0 or older): upgrade [n3]");
+        assertThat(health().detail()).contains(OWN + "n3 (Quorate 0.3.0): upgrade [n3]");
 
         cluster.restart("n3");
         awaitHealth(Health.State.SERVING);

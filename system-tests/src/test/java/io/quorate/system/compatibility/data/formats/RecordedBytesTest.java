@@ -41,7 +41,8 @@ class RecordedBytesTest {
             .resolve(FILE);
 
     /** The messages that neither the baseline nor the present build sends. Their numbers stay reserved. */
-    private static final Set<String> RETIRED = Set.of("client/request-3", "client/answer-3");
+    private static final Set<String> RETIRED =
+            Set.of("client/request-3", "client/answer-3", "runtime/106", "runtime/107", "runtime/109");
 
     /** The keys of frames and messages from releases that the handshake refuses. */
     private static final Pattern RETIRED_FORMATS = Pattern.compile("\\S+ \\[frame=[12](,\\S+)?]");
