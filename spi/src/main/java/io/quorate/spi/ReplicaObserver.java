@@ -34,7 +34,15 @@ public interface ReplicaObserver {
     default void decided(long first, EntryBlock entries) {}
 
     /**
-     * Called when the state machine has thrown an exception, or this release cannot read a command or a snapshot. The
+     * Called when a command has thrown on this replica, which undoes it.
+     *
+     * @param cause the exception
+     * @hidden
+     */
+    default void threw(Throwable cause) {}
+
+    /**
+     * Called when the state machine has thrown an exception that cannot fail alone, or this release cannot read a command or a snapshot. The
      * replica applies no more entries.
      *
      * @param cause the exception

@@ -23,6 +23,7 @@ public final class StoredState<S> {
     /** Null until it is opened. */
     private Store<S> store;
 
+    private boolean canRollBack;
     private Runnable closeViews = () -> {};
 
     /** The application's conversion from a state in memory has thrown. */
@@ -69,6 +70,16 @@ public final class StoredState<S> {
     /** Opens the store. Nothing may use the state before. */
     public void open(Path directory) throws IOException {
         store = Objects.requireNonNull(opener.open(directory), "the opener has returned no store");
+    }
+
+    /** Finds out whether the store can roll back. Its transaction must be empty. */
+    public boolean tryRollback() throws IOException {
+        canRollBack = store.rollback();
+        return canRollBack;
+    }
+
+    boolean canRollBack() {
+        return canRollBack;
     }
 
     public Store<S> store() {

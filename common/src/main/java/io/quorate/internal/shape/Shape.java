@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -142,14 +143,26 @@ public final class Shape {
         return Optional.ofNullable(elements.get(path));
     }
 
-    /** True if an entry of any of these releases can fail alone. The log may then have verdicts, also after a rollback. */
-    public boolean hasLaterRules() {
-        return elements().stream().anyMatch(one -> one.isFailingAlone() || (one.isMigration() && one.since() > 1));
+    /** Returns the first version for which any of these releases calls {@code failingAlone()}. */
+    public OptionalInt failsAloneFrom() {
+        return elements().stream()
+                .filter(Element::isFailingAlone)
+                .mapToInt(Element::since)
+                .min();
     }
 
-    /** True if commands fail alone while a version is in force. */
-    public boolean failsAlone(int version) {
-        return elements().stream().anyMatch(one -> one.isFailingAlone() && one.since() <= version);
+    /**
+     * Returns the shape of this release with the {@code failingAlone()} of earlier ones. A release may drop the call, but the old part of
+     * its log keeps that rule, and members with Quorate 0.10.0 refuse a shape without it.
+     */
+    public Shape inheriting(Shape earlier) {
+        List<Element> all = new ArrayList<>(elements());
+        earlier.elements().stream()
+                .filter(one -> one.isFailingAlone()
+                        && hasVersionOf(one)
+                        && at(one.path()).isEmpty())
+                .forEach(all::add);
+        return new Shape(all, accepted, releases, hasStore);
     }
 
     /** True unless something shows a database. The elements of a release that converts describe the state in memory. */

@@ -38,8 +38,8 @@ public final class ShapeEdits {
         this.stored = stored;
         this.release = release;
         findMoves();
-        findRules(release, stored, "added");
-        findRules(stored, release, "removed");
+        findRules(release, stored, "added", Element::isRule);
+        findRules(stored, release, "removed", one -> one.isRule() && !one.isFailingAlone());
         stored.elements().forEach(before -> release.at(before.path()).ifPresent(now -> compare(before, now)));
     }
 
@@ -115,10 +115,10 @@ public final class ShapeEdits {
     }
 
     /** Finds the rules that only one side has in a version that both know. The move to a database brings other migrations. */
-    private void findRules(Shape having, Shape lacking, String edit) {
+    private void findRules(Shape having, Shape lacking, String edit, Predicate<Element> counts) {
         boolean moves = stored.isOfMemory() != release.isOfMemory();
         for (Element one : having.elements()) {
-            boolean differs = one.isRule() && lacking.at(one.path()).isEmpty() && lacking.hasVersionOf(one);
+            boolean differs = counts.test(one) && lacking.at(one.path()).isEmpty() && lacking.hasVersionOf(one);
             if (differs && !(moves && one.isMigration()) && !stored.hasRun(release)) {
                 add(
                         one,

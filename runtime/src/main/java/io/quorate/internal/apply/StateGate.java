@@ -27,11 +27,10 @@ public final class StateGate {
     private boolean isClosed;
     private boolean isSuspended;
 
-    /** Creates an open gate. If it can neither close nor suspend, it is left out, and costs nothing. */
-    public StateGate(Lanes real, boolean mayClose, boolean maySuspend) {
+    /** Creates an open gate. */
+    public StateGate(Lanes real, boolean maySuspend) {
         this.real = real;
-        this.gated =
-                mayClose || maySuspend ? new Gated(real, task -> real.applier().execute(() -> pass(task))) : real;
+        this.gated = new Gated(real, task -> real.applier().execute(() -> pass(task)));
         this.ungated = maySuspend ? task -> real.applier().execute(() -> runUnlessSuspended(task)) : real.applier();
     }
 

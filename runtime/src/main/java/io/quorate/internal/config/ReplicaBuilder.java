@@ -275,6 +275,11 @@ public final class ReplicaBuilder {
         }
 
         @Override
+        public void threw(Throwable cause) {
+            observer.threw(cause);
+        }
+
+        @Override
         public void degraded(Throwable cause) {
             observer.degraded(cause);
         }

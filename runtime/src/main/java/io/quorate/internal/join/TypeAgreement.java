@@ -42,6 +42,7 @@ public final class TypeAgreement {
     /** The nodes with which this release conflicts, each with a text for the operator. */
     private final Map<NodeId, String> conflicts = new TreeMap<>();
 
+    private Consumer<Shape> learner = learnt -> {};
     private Phase phase = Phase.FORMING;
     /** What the directory remembers once this replica takes part. */
     private Shape memory;
@@ -87,6 +88,11 @@ public final class TypeAgreement {
                         + ": other members cannot compare their types with those of this node, whose description has "
                         + bytes + " bytes; raise limits.message-bytes above that");
         return new Types("", "");
+    }
+
+    /** Sets the task that gets the remembered types whenever a member has added to them. */
+    public void onLearning(Consumer<Shape> task) {
+        learner = task;
     }
 
     /** Returns the message that tells other nodes the types of this one. */
@@ -172,6 +178,7 @@ public final class TypeAgreement {
     private void learn(Shape theirs) {
         if (ShapeEdits.conflicts(theirs, memory).isEmpty()) {
             memory = memory.with(theirs, release);
+            learner.accept(memory);
             if (phase == Phase.TAKING_PART) {
                 save();
             }

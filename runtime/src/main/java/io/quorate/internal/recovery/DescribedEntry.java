@@ -6,6 +6,7 @@ import io.quorate.api.Member;
 import io.quorate.internal.data.Caller;
 import io.quorate.internal.data.Rulings;
 import io.quorate.internal.data.SystemEntry;
+import io.quorate.internal.data.Trust;
 import io.quorate.internal.format.CommandValues;
 import io.quorate.internal.session.SessionEntry;
 import io.quorate.internal.shape.Shape;
@@ -107,6 +108,13 @@ final class DescribedEntry {
                     .put("applied", verdict.failure().isEmpty());
         } else if (entry instanceof SystemEntry.Refusal refusal) {
             kind("refusal").put("first", refusal.first()).put("last", refusal.last());
+        } else if (entry instanceof Trust trust) {
+            kind("trust")
+                    .put(
+                            "nodes",
+                            trust.processes().stream()
+                                    .map(one -> one.node().text())
+                                    .toList());
         } else {
             kind(entry instanceof SystemEntry.Marker ? "marker" : "check");
         }

@@ -4,6 +4,7 @@ import io.quorate.api.EntryKind;
 import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.data.SystemEntry.Refusal;
 import io.quorate.internal.data.SystemEntry.Verdict;
+import io.quorate.internal.data.Trust;
 import io.quorate.internal.setup.RememberedTypes;
 import io.quorate.internal.state.SnapshotHead;
 import io.quorate.spi.EntryBlock;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** What the verdicts in a log say about the entries after a backup. The package {@code verdict} explains their rules. */
@@ -26,6 +28,9 @@ final class Outcomes {
 
     private final Map<Long, Boolean> hasFailed = new TreeMap<>();
 
+    /** What holds for the commands after each index at which that changes. */
+    private final NavigableMap<Long, Trust> trusts = new TreeMap<>();
+
     /** The index of the marker; the highest number if there is none. */
     private long marker;
 
@@ -37,6 +42,7 @@ final class Outcomes {
         this.backup = backup;
         long begin = backup.mark().index();
         marker = backup.failures().marker() > 0 ? backup.failures().marker() : Long.MAX_VALUE;
+        backup.failures().trust().ifPresent(trust -> trusts.put(begin, trust));
         judged = begin;
         settled = source.decided;
         source.entries("reading", begin, source.log.last(), this::note);
@@ -48,25 +54,45 @@ final class Outcomes {
         SystemEntry own = SourceLog.ofLeader(entry).orElse(null);
         if (own instanceof SystemEntry.Marker) {
             marker = Math.min(marker, index);
+        } else if (own instanceof Trust trust) {
+            trusts.put(index, trust);
+            marker = trust.isMarker() ? Math.min(marker, index) : marker;
         } else if (own instanceof SystemEntry.Switch next) {
             switches.put(index, next.version());
         } else if (own instanceof Verdict verdict) {
-            if (index > source.decided) {
+            if (index <= source.decided) {
+                noteDecided(verdict);
+            } else if (trustAt(verdict.index()).isEmpty() || verdict.failure().isPresent()) {
                 // Before the marker, nothing else shows that an entry waits for a verdict.
                 settled = Math.min(settled, verdict.index() - 1);
-                return;
-            }
-            judged = Math.max(judged, verdict.index());
-            if (switches.containsKey(verdict.index())) {
-                hasFailed.putIfAbsent(verdict.index(), verdict.failure().isPresent());
             }
         }
     }
 
+    private void noteDecided(Verdict verdict) {
+        judged = Math.max(judged, verdict.index());
+        if (switches.containsKey(verdict.index())) {
+            hasFailed.putIfAbsent(verdict.index(), verdict.failure().isPresent());
+        } else if (verdict.failure().isPresent()
+                && verdict.index() > backup.mark().index()) {
+            trustAt(verdict.index()).ifPresent(trust -> trusts.put(verdict.index(), trust.withoutProcesses()));
+        }
+    }
+
+    private Optional<Trust> trustAt(long index) {
+        return Optional.ofNullable(trusts.lowerEntry(index)).map(Map.Entry::getValue);
+    }
+
+    /** A command that a trusted process may have acknowledged is not open, although it has no verdict yet. */
     private void excludeOpenEntries() throws IOException {
         long after = Math.max(judged, marker);
-        boolean judgesCommands = RememberedTypes.read(source.storage).failsAlone(versionAt(after));
+        boolean failsAlone =
+                RememberedTypes.read(source.storage).failsAloneFrom().orElse(Integer.MAX_VALUE) <= versionAt(after);
         source.entries("reading", after, settled, (index, entry) -> {
+            boolean judgesCommands = trustAt(index)
+                    .map(trust ->
+                            trust.rule() != Trust.Rule.STOP && trust.processes().isEmpty())
+                    .orElse(failsAlone);
             if (switches.containsKey(index) || (judgesCommands && isCommandOrTimer(entry))) {
                 settled = Math.min(settled, index - 1);
             }
@@ -118,8 +144,12 @@ final class Outcomes {
             }
         });
         if (marker < cut.index()) {
-            // Only the first verdict on an entry counts, so this one overrules no failure.
-            rulings.add(Verdict.applied(cut.index()).encode());
+            // Only the first verdict on an entry counts, so this one overrules no failure. The copy tries the later
+            // commands of
+            // trusted processes itself, because the last one may have thrown.
+            boolean wereTrusted = trustAt(cut.index()).isPresent();
+            rulings.add(Verdict.applied(wereTrusted ? Math.min(judged, cut.index()) : cut.index())
+                    .encode());
         }
         EntryBlock.Builder entries = new EntryBlock.Builder();
         Origin origin = new Origin(source.found.identity().node(), 1);

@@ -29,6 +29,11 @@ record GuardedObserver(ReplicaObserver observer) implements ReplicaObserver {
     }
 
     @Override
+    public void threw(Throwable cause) {
+        guarded(() -> observer.threw(cause));
+    }
+
+    @Override
     public void degraded(Throwable cause) {
         guarded(() -> observer.degraded(cause));
     }

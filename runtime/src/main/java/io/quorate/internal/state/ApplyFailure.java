@@ -51,8 +51,8 @@ public final class ApplyFailure extends RuntimeException {
                 : thrown(
                         index,
                         cause,
-                        "a restart replays this command, so deploy a release in which it does not throw"
-                                + " (see also failingAlone())");
+                        "a restart replays this command, so deploy a release in which it does not throw. It cannot fail alone, because"
+                                + " the state cannot be undone, or because it precedes the upgrade of all members to Quorate 0.11.0");
         return failure.ofEntry(values);
     }
 

@@ -1,6 +1,8 @@
 package io.quorate.internal.verdict;
 
+import io.quorate.api.NodeId;
 import io.quorate.internal.data.AdminHint;
+import io.quorate.internal.data.Trust;
 import io.quorate.internal.wire.Fact;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
@@ -20,13 +22,16 @@ final class OpenEntrySkips {
     private final VerdictContext replica;
     private final LoggedVerdicts log;
     private final Trials trials;
+    private final TrustedProcesses trust;
+
     /** The time for which this replica has had a leader, and has not had to load or replay. */
     private long ticksWithLeader;
 
     /** The operators who wait for the verdict on each entry. */
     private final TreeMap<Long, CompletableFuture<Long>> orders = new TreeMap<>();
 
-    OpenEntrySkips(VerdictContext replica, LoggedVerdicts log, Trials trials) {
+    OpenEntrySkips(VerdictContext replica, LoggedVerdicts log, Trials trials, TrustedProcesses trust) {
+        this.trust = trust;
         this.replica = replica;
         this.log = log;
         this.trials = trials;
@@ -41,10 +46,14 @@ final class OpenEntrySkips {
                             ? "the cluster has skipped " + name(current)
                                     + ", but it still runs here, and cannot be interrupted. Start this node again"
                             : busy.get()
-                                    + (trials.isOpen(current)
+                                    + (trials.isOpen(current) && trust.mayFail(current)
                                             ? ". Nobody has seen its effects, so you can also let it fail: "
                                                     + hint(current)
                                             : ""));
+        }
+        long blocked = trials.blocked();
+        if (blocked > 0 && !trust.missing(blocked).stream().allMatch(trust::runs)) {
+            return Optional.of(waitsForProcesses(blocked));
         }
         // A finished trial keeps the gate closed, which looks like a busy state machine.
         boolean waits = replica.applier().current() == 0 && (busy.isPresent() ? trials.isWaiting() : lacksVerdict());
@@ -61,10 +70,32 @@ final class OpenEntrySkips {
     /** Describes a long wait for a verdict. */
     Optional<String> note() {
         long open = firstOpen();
-        return open == Long.MAX_VALUE || (trials.waitedTicks() < LONG_TICKS && !isAlone())
-                ? Optional.empty()
-                : Optional.of("waits for a leader's verdict on " + name(open)
-                        + ". If that entry ends the process of each leader, let it fail: " + hint(open));
+        if (open == Long.MAX_VALUE || (trials.waitedTicks() < LONG_TICKS && !isAlone())) {
+            return Optional.empty();
+        } else if (trials.blocked() > 0) {
+            return Optional.of(waitsForProcesses(trials.blocked()));
+        }
+        return Optional.of("waits for a leader's verdict on " + name(open)
+                + (isAlone() || trust.mayFail(open)
+                        ? ". If that entry ends the process of each leader, let it fail: " + hint(open)
+                        : ""));
+    }
+
+    private String waitsForProcesses(long index) {
+        List<NodeId> lost = missing(index, false);
+        return name(index) + " has thrown here, but cannot fail alone"
+                + (lost.isEmpty()
+                        ? " until it has thrown on " + missing(index, true) + ", too. See the status there"
+                        : ", because it may have worked on " + lost + ", whose process has ended or cannot be reached."
+                                + " Restart the nodes with a release in which it does not throw. Or let it fail, although a client"
+                                + " may have its result: " + hint(index));
+    }
+
+    private List<NodeId> missing(long index, boolean runs) {
+        return trust.missing(index).stream()
+                .filter(one -> trust.runs(one) == runs)
+                .map(Trust.Process::node)
+                .toList();
     }
 
     /** True if this replica does not take part yet. After an entry has ended all processes, the first one takes the order like this. */
@@ -80,7 +111,7 @@ final class OpenEntrySkips {
         }
         // No state is loaded, so only the log can tell. The order is dropped later if the entry turns out not to be
         // open.
-        return replica.application().failsAlone(replica.application().version())
+        return replica.application().declaresFailingAlone(replica.application().version())
                 ? log.firstCommandAfter(log.lastSubject())
                 : log.firstSwitchAfter(log.lastSubject());
     }
@@ -99,8 +130,28 @@ final class OpenEntrySkips {
             throw VerdictMessages.notAwaited(index, Optional.of(held).filter(one -> one < Long.MAX_VALUE));
         }
         return List.of(
-                "let " + name(index) + " fail (nobody has seen its effects), unless the leader gives its verdict first",
+                "let " + name(index) + " fail"
+                        + (isAlone() || trust.mayFail(index)
+                                ? " (nobody has seen its effects), unless the leader gives its verdict first"
+                                : risk(index)),
                 "interrupt it on the nodes that run it in a database. Any other node that hangs in it needs a restart");
+    }
+
+    /** Describes what skipping a command may lose while processes are trusted, or refuses it. */
+    private String risk(long index) {
+        if (!trials.mayOverrule(index) || (index != trials.blocked() && index != trials.current())) {
+            List<NodeId> running = missing(index, true);
+            throw new IllegalStateException(
+                    "the entry at index " + index + " was not skipped, because a client may have its result. "
+                            + (running.isEmpty()
+                                    ? "It has not thrown on this node, or has worked on another one. Follow the advice in the leader's status"
+                                    : "It has not thrown on " + running
+                                            + ", which may still apply it. Wait for that, or stop " + running));
+        }
+        List<NodeId> lost = missing(index, false);
+        return ". If it has worked on " + lost
+                + ", a client may have its result, and that write is lost. Make sure that the process which " + lost
+                + " ran at that time has stopped";
     }
 
     void skip(long index, CompletableFuture<Long> result) {

@@ -52,7 +52,7 @@ final class UnmarkedSkips {
         if (refusal.isPresent()) {
             throw notSkipped(refusal.get());
         }
-        List<NodeId> silent = others().stream()
+        List<NodeId> silent = replica.others().stream()
                 .filter(member -> !replica.usability().of(member).isConnected())
                 .map(Member::id)
                 .toList();
@@ -125,7 +125,7 @@ final class UnmarkedSkips {
 
     /** Describes a member that may apply the entry at any moment. */
     private Optional<String> undegradedMember() {
-        return others().stream()
+        return replica.others().stream()
                 .filter(member -> replica.peers().reaches(member) && !isStillDegraded(member))
                 .findFirst()
                 .map(member ->
@@ -138,12 +138,6 @@ final class UnmarkedSkips {
         return replica.peers().hasReported(member, orderedTicks)
                 && !replica.usability().isNew(member)
                 && replica.usability().isDegraded(member);
-    }
-
-    private List<Member> others() {
-        return replica.epoch().get().configuration().members().stream()
-                .filter(member -> !member.id().equals(replica.me().node()))
-                .toList();
     }
 
     private IllegalStateException notSkipped(String reason) {

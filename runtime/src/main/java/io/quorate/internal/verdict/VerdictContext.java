@@ -1,5 +1,6 @@
 package io.quorate.internal.verdict;
 
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.apply.ApplyPipeline;
 import io.quorate.internal.apply.Feeder;
@@ -15,6 +16,7 @@ import io.quorate.internal.peers.Usability;
 import io.quorate.internal.request.ClientRequests;
 import io.quorate.internal.state.ApplierActivity;
 import io.quorate.spi.Hello;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -44,6 +46,13 @@ public record VerdictContext(
             loop.execute(() -> {}); // Only begins the turn that carries it out.
         }
         return isAppended;
+    }
+
+    /** Returns the members other than this node. */
+    List<Member> others() {
+        return epoch.get().configuration().members().stream()
+                .filter(member -> !member.id().equals(me.node()))
+                .toList();
     }
 
     /** False while another member reports decided entries that this replica's log lacks, or its leader has not reported yet. */

@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
 import io.quorate.internal.Blocks;
-import io.quorate.internal.Texts;
 import io.quorate.internal.data.Caller;
 import io.quorate.internal.data.CommandFailure;
 import io.quorate.internal.data.Rulings;
 import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.data.SystemEntry.Refusal;
 import io.quorate.internal.data.SystemEntry.Verdict;
-import io.quorate.internal.format.Application;
 import io.quorate.internal.log.FakeStorage;
 import io.quorate.internal.setup.RecoveredState;
 import io.quorate.internal.snapshot.StartSnapshot;
@@ -46,8 +44,7 @@ class LoggedVerdictsTest {
                 new TreeMap<>(),
                 new StartSnapshot(List.of(), Optional.empty(), List.of(), 0),
                 0);
-        log = LoggedVerdicts.ifNeeded(new Application<>(Texts.MACHINE.failingAlone()), null, new FakeStorage(), empty)
-                .orElseThrow();
+        log = new LoggedVerdicts(new FakeStorage(), empty);
         log.append(1, Blocks.commands("n1", 1, 1, "a", "b", "c"));
     }
 
