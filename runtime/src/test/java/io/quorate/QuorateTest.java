@@ -3,6 +3,8 @@ package io.quorate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.quorate.api.StateMachine;
+import io.quorate.api.CommandFailedException;
 import io.quorate.api.Consistency;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
@@ -71,9 +73,22 @@ class QuorateTest extends ConfCase {
     }
 
     @Test
-    void aStateMachineThatThrowsIsOutOfUseAndTheLogGoesOn() throws Exception {
-        CompletableFuture<String> degraded = new CompletableFuture<>();
+    void aCommandThatThrowsFailsAlone() throws Exception {
         try (Replica<Sum> replica = builder().start(file(withLines()), Sum.MACHINE)) {
+            assertThat(replica.propose(new Add(13)))
+                    .failsWithin(10, TimeUnit.SECONDS)
+                    .withThrowableThat()
+                    .withCauseInstanceOf(CommandFailedException.class);
+            assertThat(replica.propose(new Add(1)).get(10, TimeUnit.SECONDS).orThrow()).isEqualTo(1L);
+        }
+    }
+
+    @Test
+    void aStateThatCannotBeUndoneIsOutOfUseAfterAnExceptionAndTheLogGoesOn() throws Exception {
+        Sum only = new Sum();
+        StateMachine<Sum> machine = StateMachine.of(() -> only).command(1, Add.class);
+        CompletableFuture<String> degraded = new CompletableFuture<>();
+        try (Replica<Sum> replica = builder().start(file(withLines()), machine)) {
             replica.onChange(status -> {
                 if (status.health().state() == State.DEGRADED) {
                     degraded.complete(status.health().detail());
@@ -95,7 +110,7 @@ class QuorateTest extends ConfCase {
                     .failsWithin(10, TimeUnit.SECONDS)
                     .withThrowableThat()
                     .withMessageContainingAll(
-                            "the state machine failed at index", "a restart replays this command", "failingAlone()");
+                            "the state machine failed at index", "a restart replays this command", "cannot be undone");
             assertThat(degraded.get(10, TimeUnit.SECONDS)).containsPattern("at index \\d+: .*unlucky");
             assertThat(replica.decided(2, 100).toCompletableFuture().get(10, TimeUnit.SECONDS))
                     .as("the log is correct")

@@ -1,9 +1,35 @@
 /**
- * Lets a command or a migration that throws fail alone. The leader tries it first, and the log records the outcome before anybody
- * sees it. The rest of the replica knows only {@code FailingAlone}.
+ * Lets a command or a migration that throws fail alone: it has no effect on any replica, and the cluster goes on. The rest of the
+ * replica knows only {@code Judgement}.
+ *
+ * <p>A replica that has answered a command and died may have run another build, so its survivors cannot tell what it has said. There
+ * are two ways to rule that out. Under <em>verdicts</em>, the leader tries each entry first, and the log records the outcome before
+ * anybody sees it. Under <em>trust</em>, each replica answers alone, and a command fails only if it has thrown on all of them. Trust
+ * costs nothing, but a failure needs every node. So a cluster uses it until its first failure, and then uses verdicts until the
+ * correction is rolled out.
+ *
+ * <h2>Trust</h2>
+ *
+ * <ol>
+ *   <li>A {@code Trust} entry lists the processes that may apply the following commands and timers without a verdict. All others follow
+ *       verdicts. The list is replicated state, and the entry is a chunk of its own. A failed command empties the list.
+ *   <li>A trusted process that throws closes the {@code StateGate}, rewinds, and tells the fact {@code THREW}. It never applies a command
+ *       without a verdict again.
+ *   <li>The leader may fail or refuse a command only if every process on the list in force there has told {@code THREW} at or before it
+ *       ({@code TrustedProcesses}). This rule alone carries the safety. If such a process is lost, the cluster waits for a corrected
+ *       release, or for an operator who accepts the risk ({@code OpenEntrySkips}).
+ *   <li>A success anywhere wins. A leader logs it for the processes that follow verdicts ({@code LoneSuccesses}).
+ *   <li>A leader names itself and each usable member. It names nobody while a member tells {@code THREW}, within a minute of a failure, or
+ *       with {@code failingAlone()} ({@code TrustEntries}).
+ * </ol>
+ *
+ * <p>Until the first such entry, commands fail alone only if the release or the remembered types have {@code failingAlone()}. A state that
+ * cannot be undone gets an entry with the rule {@code STOP}, under which an exception degrades the replica.
+ *
+ * <h2>Verdicts</h2>
  *
  * <p>An entry is <em>open</em> while it needs a verdict and has none that is decided. Each switch of the version needs
- * one, and each command and timer while {@code failingAlone()} is in force. <em>Applied</em> says that all open entries up to an index
+ * one, and so does each command and timer in a process that is not trusted. <em>Applied</em> says that all open entries up to an index
  * have worked. <em>Failed</em> says so for those before an index, and that the entry there has failed.
  *
  * <ol>
@@ -17,7 +43,7 @@
  *       the replica.
  *   <li>A leader that is in a long entry first gives its verdict on the entries before it. It then asks the followers to try that
  *       entry, too ({@code LateVerdicts}), and hands over to one that has ({@code LaggingLeader}).
- *   <li>Nobody has seen an open entry, so the leader may also let it fail for an operator ({@code OpenEntrySkips}), or refuse it because
+ *   <li>If nobody has seen an open entry, the leader may also let it fail for an operator ({@code OpenEntrySkips}), or refuse it because
  *       its caller's failures take too much time ({@code FailureShares}).
  * </ol>
  *
@@ -26,8 +52,8 @@
  * <ol>
  *   <li>No answer, read, commit, snapshot or subscriber sees an open entry, or a part of the effects of a command.
  *   <li>No answer is ever contradicted, whatever throws where.
- *   <li>No rule names the origin of a command, so no fault of a minority needs an operator.
- *   <li>If no entry can fail alone, none of this runs, and no entry or snapshot has another format.
+ *   <li>No rule names the origin of a command, so while nobody is trusted, no fault of a minority needs an operator.
+ *   <li>What a successful command does follows from the log, whether its process is trusted, tries it, or replays it.
  * </ol>
  *
  * <h2>Before the marker</h2>
@@ -36,8 +62,8 @@
  * earlier entries are applied without a trial.
  *
  * <ol>
- *   <li>A leader appends the marker as soon as the application needs it. Commands that can fail alone wait until the marker is decided
- *       ({@code MarkerWait}).
+ *   <li>The first {@code Trust} entry acts as the marker. If {@code failingAlone()} or a migration needs one earlier, a leader appends
+ *       it, and commands that can fail alone wait until it is decided ({@code MarkerWait}).
  *   <li>An earlier entry with the verdict <em>failed</em> is skipped, so a replica does not apply an entry while its verdict may be on the
  *       way ({@code UnmarkedEntries}).
  *   <li>The state counts the skipped entries, and each failure has its ordinal. A replica whose count is too low has applied a failed

@@ -70,10 +70,11 @@ class ClientServerTest extends ConfCase {
         }
     }
 
+    /** No client has the right to it. It degrades the replica. */
     record Forbidden() implements Command<Notes, Void> {
         @Override
         public Void apply(Notes notes, Context context) {
-            throw new IllegalStateException("no client has this right");
+            throw new OutOfMemoryError("Java heap space");
         }
     }
 

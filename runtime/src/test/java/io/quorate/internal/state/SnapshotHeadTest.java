@@ -65,7 +65,7 @@ class SnapshotHeadTest {
         assertThatThrownBy(() -> SnapshotHead.read(new ByteArrayInputStream(older)))
                 .isInstanceOf(MalformedException.class)
                 .hasMessageContaining("of format 2")
-                .hasMessageContaining("this release reads format 6 to 9 only")
+                .hasMessageContaining("this release reads format 6 to 10 only")
                 .hasMessageContaining("the release that wrote it");
     }
 

@@ -63,6 +63,15 @@ class SeatsTest {
         }
     }
 
+    /** Deletes all seats, and then fills the heap, which degrades the replica. */
+    record Hoard() implements Command<Sql, Long> {
+        @Override
+        public Long apply(Sql db, Context context) {
+            db.update("delete from seat");
+            throw new OutOfMemoryError("Java heap space");
+        }
+    }
+
     private <S> Replica<S> start(StateMachine<S> machine) {
         return Quorate.start("n1", Map.of("n1", address), directory.resolve("n1"), machine);
     }
@@ -100,11 +109,11 @@ class SeatsTest {
     void aDegradedNodeGivesABackupThatIsRestoredAndServesItsFirstCommand() throws Exception {
         StateMachine<Sql> plain = StateMachine.stored(SqliteStore::open)
                 .migration(Seats.FIRST.migrations().get(1))
-                .command(1, Reserve.class);
+                .command(1, Reserve.class).command(9, Hoard.class);
         String backup = directory.resolve("backup").toString();
         try (Replica<Sql> node = start(plain)) {
             node.propose(new Reserve(1, "ann")).join().orThrow();
-            assertThat(node.propose(new Reserve(1, "bob")).join()).isInstanceOf(Outcome.Unknown.class);
+            assertThat(node.propose(new Hoard()).join()).isInstanceOf(Outcome.Unknown.class);
             assertThat(admin("backup", backup)).isNotZero();
             assertThat(printed.toString()).contains("--local");
             assertThat(admin("backup", backup, "--local")).as(printed::toString).isZero();

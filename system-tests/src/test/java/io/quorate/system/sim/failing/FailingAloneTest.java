@@ -248,14 +248,16 @@ class FailingAloneTest {
     }
 
     @Test
-    void withoutTheLineAllStopAndALocalBackupHasTheLastGoodState(@TempDir Path directory) throws IOException {
-        start(Shop.plain(Release.BUGGY, isStored));
+    void aNodeThatThrowsAtASuccessStopsAndALocalBackupHasItsLastGoodState(@TempDir Path directory) throws IOException {
+        start(Shop.plain(Release.FIXED, isStored));
+        cluster.upgrade(third, Shop.plain(Release.BUGGY, isStored));
+        cluster.untilAllServe();
+        cluster.sim.runFor(1_000);
         long good = ((Outcome.Decided<Integer>)
                         cluster.done(propose(follower, "good")).join())
                 .index();
         cluster.done(propose(follower, "bug"));
-        cluster.until(
-                "the failures", () -> cluster.sim.names().stream().allMatch(node -> cluster.is(node, State.DEGRADED)));
+        cluster.until("the failure", () -> cluster.is(third, State.DEGRADED));
         assertThat(cluster.admin(third).status().notes()).anyMatch(note -> note.endsWith("is Put[name=bug]"));
         assertThat(cluster.health(third).detail()).doesNotContain("Put[");
         for (String file : List.of("first", "second")) {

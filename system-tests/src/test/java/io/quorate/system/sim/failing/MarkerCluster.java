@@ -35,8 +35,11 @@ import java.util.stream.LongStream;
 final class MarkerCluster {
     final ShopCluster shop;
 
-    /** While this is true, every core refuses the marker. */
+    /** While this is true, every core refuses the marker, and the trust entries that would act as one. */
     boolean withholdsMarker;
+
+    /** While this is true, every core refuses trust entries. */
+ boolean withholdsTrust;
 
     /** Runs once, when a leader has appended a marker. */
     Runnable atMarker = () -> {};
@@ -73,7 +76,11 @@ final class MarkerCluster {
     }
 
     private Admission propose(Protocol core, EntryRange entries) {
-        boolean isMarker = SystemEntry.is(SystemEntry.MARKER, entries.block().orElseThrow(), 0);
+        EntryBlock block = entries.block().orElseThrow();
+ if (SystemEntry.is(SystemEntry.TRUST, block, 0) && (withholdsTrust || withholdsMarker)) {
+ return Admission.OVERLOADED;
+ }
+ boolean isMarker = SystemEntry.is(SystemEntry.MARKER, block, 0);
         Admission admission = isMarker && withholdsMarker ? Admission.OVERLOADED : core.propose(entries);
         if (isMarker && admission == Admission.ACCEPTED) {
             Runnable once = atMarker;

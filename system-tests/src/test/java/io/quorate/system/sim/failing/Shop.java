@@ -162,6 +162,15 @@ public final class Shop {
                 .with(100, TILL);
     }
 
+    /** Returns the buggy release for one process, with a store that cannot roll back, or a supplier that returns the same state. */
+    static StateMachine<Shop> withoutUndo(boolean isStored) {
+        Shop only = new Shop(Release.BUGGY);
+        StateMachine<Shop> empty = isStored
+                ? StateMachine.stored(directory -> new ShopStore(directory, only).withoutRollback())
+                : StateMachine.of(() -> only).snapshots(format(Release.BUGGY));
+        return empty.command(1, Put.class);
+    }
+
     /** Adds version 2, whose migration writes, and then throws unless the release is corrected. */
     static StateMachine<Shop> second(StateMachine<Shop> first) {
         return first.version(2)
