@@ -39,11 +39,6 @@ public final class Baseline {
         return of(RELEASE_COMMIT);
     }
 
-    /** Returns 0.9.0, the last release without secrets, events and shared objects. Builds nothing. */
-    public static Baseline ninth() {
-        return of("171e88ac");
-    }
-
     /** Returns any commit of this repository, named by its hash. Builds nothing. */
     public static Baseline of(String commit) {
         if (!commit.matches("[0-9a-f]{7,40}")) {

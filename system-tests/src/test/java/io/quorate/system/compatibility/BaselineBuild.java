@@ -45,7 +45,6 @@ final class BaselineBuild {
             Path draft = Files.createTempDirectory(directory.getParent(), "draft");
             try {
                 unpack(sources);
-                tolerateWarnings(sources.resolve("pom.xml"));
                 Pom project = Pom.read(sources.resolve("pom.xml"));
                 Tool.run(sources, maven(project.published()));
                 collect(project, draft);
@@ -70,11 +69,6 @@ final class BaselineBuild {
                 Files.copy(entry, file);
             }
         }
-    }
-
-    /** Releases before 0.7.0 treat warnings as errors in every build, and JDKs after 17 warn about their code. */
-    private static void tolerateWarnings(Path pom) throws IOException {
-        Files.writeString(pom, Files.readString(pom).replace("<arg>-Werror</arg>", ""));
     }
 
     /** Returns the command. The properties {@code outer.*} describe the Maven that runs this test, if there is one. */

@@ -28,17 +28,14 @@
  *
  * <ul>
  *   <li>{@code RollingUpgradeTest}, {@code KvUpgradeTest}: the baseline's processes are replaced one by one.
- *   <li>{@code SwitchToSecretTest}: a plaintext cluster of 0.9.0 switches to a secret and back, and a secret is rotated,
- *       without a failed write. Other tests beside such a release stay in the first step of that switch ({@code Setup}).
+ *   <li>{@code SwitchToSecretTest}: a baseline cluster without TLS switches to a secret and back, and a secret is rotated,
+ *       without a failed write.
  *   <li>{@code SameLogTest}: the current build replays the baseline's log, with the same results and the same state. It
  *       then leads and writes in a mixed cluster, and its node is rolled back. {@code SameSnapshotsTest} compares snapshots.
  *   <li>{@code ReleasedDataTest}: the baseline opens the directories and backups of the current build.
- *   <li>{@code NotesBesideReleaseTest}: 0.9.0 downloads and opens snapshots of a state with shared values.
  *   <li>{@code ReleasedClientTest}: remote clients work with nodes of the other build.
  *   <li>{@code NewRulesUpgradeTest}, {@code UpgradeDuringChangeTest} (deep): an upgrade also adds a migration and
  *       {@code failingAlone}, or interrupts a membership change.
- *   <li>{@code UnsupportedReleasesTest}, {@code OldestClientTest} (deep): real nodes and clients of older releases are
- *       refused with advice.
  * </ul>
  *
  * <p>Most of them run the package {@code data.program}, which is compiled against the baseline. The reading process runs a

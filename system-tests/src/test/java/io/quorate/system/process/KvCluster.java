@@ -208,11 +208,8 @@ final class KvCluster implements AutoCloseable {
                 client.auth(PASSWORD);
             }
         } catch (JedisException e) {
-            // A node of 0.9.0 has no password, and serves the client anyway.
-            if (!String.valueOf(e.getMessage()).startsWith("ERR unknown command")) {
-                client.close();
-                throw e;
-            }
+            client.close();
+            throw e;
         }
         return client;
     }

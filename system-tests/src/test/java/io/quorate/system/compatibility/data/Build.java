@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.system.Repository;
 import io.quorate.system.compatibility.Baseline;
 import io.quorate.system.compatibility.data.program.Host;
+import io.quorate.system.compatibility.data.strain.NodeProgram;
 import io.quorate.testkit.internal.platform.Child;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -23,8 +24,8 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /**
- * A build of Quorate together with the program {@link Host}. Both builds of a test run the same class files of the
- * program, which are compiled against the release. So the present build also has to link with them.
+ * A build of Quorate together with the packages of {@link Host} and {@link NodeProgram}. Both builds of a test run the same class files of these
+ * programs, which are compiled against the release. So the present build also has to link with them.
  *
  * @param program the directory of the program's classes
  * @param libraries the classes of Quorate and its dependencies
@@ -35,13 +36,8 @@ record Build(String name, Path program, List<Path> libraries, Setup setup) {
     private static final Map<Baseline, Path> PROGRAMS = new ConcurrentHashMap<>();
 
     static Build of(Baseline release) {
-        Setup setup = isNewest(release) ? Setup.INHERITED : Setup.PLAINTEXT;
-        return new Build(release.name(), PROGRAMS.computeIfAbsent(release, Build::compile), release.classPath(), setup);
-    }
-
-    /** All other releases that the tests run lack secrets and events. */
-    private static boolean isNewest(Baseline release) {
-        return release.equals(Baseline.newest());
+        Path program = PROGRAMS.computeIfAbsent(release, Build::compile);
+        return new Build(release.name(), program, release.classPath(), Setup.INHERITED);
     }
 
     /** Returns a release with its examples, which include further plugins. */
@@ -58,12 +54,12 @@ record Build(String name, Path program, List<Path> libraries, Setup setup) {
         return new Build(PRESENT, MODULE.resolve("target/test-classes"), List.of(), Setup.INHERITED).upgraded();
     }
 
-    /** Returns the present build with the program of this one, set up to run beside it. */
+    /** Returns the present build with the program of this one. */
     Build upgraded() {
         List<Path> present = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .toList();
-        return new Build(PRESENT, program, present, setup == Setup.PLAINTEXT ? Setup.BESIDE_PLAINTEXT : setup);
+        return new Build(PRESENT, program, present, setup);
     }
 
     Build with(Setup other) {
@@ -87,9 +83,11 @@ record Build(String name, Path program, List<Path> libraries, Setup setup) {
 
     private static Path compile(Baseline release) {
         String classPath = joined(release.classPath());
-        Path sources = MODULE.resolve("src/test/java")
-                .resolve(Host.class.getPackageName().replace('.', '/'));
-        try (Stream<Path> files = Files.walk(sources, isNewest(release) ? 3 : 2)) {
+        List<Path> sources = Stream.of(Host.class, NodeProgram.class)
+                .map(main -> MODULE.resolve("src/test/java")
+                        .resolve(main.getPackageName().replace('.', '/')))
+                .toList();
+        try {
             Path classes =
                     Files.createDirectories(MODULE.resolve("target/programs").resolve(release.commit()));
             Files.copy(
@@ -97,7 +95,9 @@ record Build(String name, Path program, List<Path> libraries, Setup setup) {
                     classes.resolve("logback-test.xml"),
                     StandardCopyOption.REPLACE_EXISTING);
             List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", classPath, "-d", classes.toString()));
-            files.filter(Files::isRegularFile).map(Path::toString).forEach(arguments::add);
+            for (Path directory : sources) {
+                Repository.javaFilesIn(directory).forEach(file -> arguments.add(file.toString()));
+            }
             ByteArrayOutputStream errors = new ByteArrayOutputStream();
             int exitCode =
                     ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Runs a {@link HardDay} on one build, with three nodes and one process for the load. */
+/** Runs a {@link HardDay} with three nodes and one process for the load. */
 final class DayRun implements AutoCloseable {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -48,7 +48,14 @@ final class DayRun implements AutoCloseable {
             </configuration>
             """;
 
-    private final Build build;
+    /**
+     * The builds of one run.
+     *
+     * @param settings the lines that are added to each node's file
+     */
+    record Variant(String name, Build nodes, String settings, Build clients) {}
+
+    private final Variant variant;
     private final HardDay day;
     private final String protocol;
     private final Path directory;
@@ -57,11 +64,11 @@ final class DayRun implements AutoCloseable {
     private final Map<String, String> ports = new TreeMap<>();
     private final List<Child> nodes = new ArrayList<>();
 
-    DayRun(Build build, HardDay day, String protocol, Path parent) throws IOException {
-        this.build = build;
+    DayRun(Variant variant, HardDay day, String protocol, Path parent) throws IOException {
+        this.variant = variant;
         this.day = day;
         this.protocol = protocol;
-        directory = Files.createDirectory(parent.resolve(build.name()));
+        directory = Files.createDirectory(parent.resolve(variant.name()));
         logging = Files.writeString(directory.resolve("logback.xml"), LOGGING);
         certificates = new Certificates(directory, "day");
         NODES.forEach(node -> ports.put(node, FreePorts.address()));
@@ -125,11 +132,12 @@ final class DayRun implements AutoCloseable {
         String tls = day.usesTls()
                 ? "quorate.transport-tcp.tls.directory = " + quoted(certificates.issue(Role.NODE, node))
                 : "";
-        Child.Command command =
-                java("-XX:TieredStopAtLevel=4", NodeProgram.class.getName()).add(Integer.toString(day.syncMillis()));
+        Child.Command command = java(variant.nodes(), "-XX:TieredStopAtLevel=4", NodeProgram.class.getName())
+                .add(Integer.toString(day.syncMillis()));
         for (int group = 1; group <= day.groups; group++) {
             Path file = directory.resolve(node + "-" + group + ".conf");
-            command.add(Files.writeString(file, settings(node, group) + tls).toString());
+            command.add(Files.writeString(file, settings(node, group) + variant.settings() + tls)
+                    .toString());
         }
         return command.start(directory.resolve(node + ".log"));
     }
@@ -143,7 +151,7 @@ final class DayRun implements AutoCloseable {
     }
 
     private Child startLoad(int seconds) throws IOException {
-        Child.Command command = java(LoadProgram.class.getName())
+        Child.Command command = java(variant.clients(), LoadProgram.class.getName())
                 .add(Integer.toString(seconds), Integer.toString(day.clientsPerGroup), Integer.toString(day.rate));
         if (day.usesTls()) {
             command.add(certificates.issue(Role.CLIENT, "worker").toString());
@@ -151,7 +159,7 @@ final class DayRun implements AutoCloseable {
         return command.start(directory.resolve("load.log"));
     }
 
-    private Child.Command java(String... words) {
+    private Child.Command java(Build build, String... words) {
         List<Path> classPath = Stream.concat(Stream.of(build.program()), build.libraries().stream())
                 .toList();
         return Child.command(Build.java(classPath, "-Xmx1g", "-Dlogback.configurationFile=" + logging))

@@ -1,6 +1,6 @@
 package io.quorate.system.compatibility.data;
 
-/** The conditions under which {@link FalseAlarmsTest} runs healthy nodes. Two slow cores can carry each load with release 0.5.0. */
+/** The conditions under which {@link FalseAlarmsTest} runs healthy nodes. Two slow cores can carry each load. */
 enum HardDay {
     /** A cold start straight into an import at a follower, with slow syncs and a CPU quota. */
     IMPORT(1, 1, 0),

@@ -45,7 +45,7 @@ final class HostProcess implements AutoCloseable {
         this.build = build;
         this.log = log;
         Child.Command command = Child.command(build.command(log.getParent()));
-        build.setup().prepare(command.builder().environment(), log.getParent());
+        build.setup().prepare(command.builder().environment());
         child = command.with(variables).converse(log);
         requests = new PrintWriter(child.process().outputWriter(StandardCharsets.UTF_8), true);
         listening = child.listen(line -> complete(line.split("\t", 3)));
@@ -54,11 +54,6 @@ final class HostProcess implements AutoCloseable {
 
     Build build() {
         return build;
-    }
-
-    /** Returns the settings that a node needs in this process. */
-    String nodeSettings(boolean usesGrpc) {
-        return build.setup().nodeSettings(usesGrpc, log.getParent());
     }
 
     /** Sends a request. The future fails if the operation fails, or if the process ends first. */

@@ -23,7 +23,6 @@ final class Node implements Caller {
     private volatile int newestVersion;
     private volatile String transport = "";
     private volatile String further = "";
-    private volatile String ofHost = "";
 
     /** The part of a replica's status that the tests need. */
     record Status(
@@ -107,7 +106,7 @@ final class Node implements Caller {
     private void writeSettings() {
         String limit = newestVersion == 0 ? "" : "quorate.max-application-version = " + newestVersion + "\n";
         try {
-            Files.writeString(file, settings + transport + limit + ofHost + further);
+            Files.writeString(file, settings + transport + limit + further);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -145,8 +144,6 @@ final class Node implements Caller {
 
     /** Starts another release of the application, by the name of its class below the package {@code program}. */
     void start(HostProcess process, String program) {
-        ofHost = process.nodeSettings(transport.contains("grpc"));
-        writeSettings();
         process.ask(words("start", program));
         host = process;
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Three processes of the baseline serve under load. The present build replaces them one by one, and is then rolled back.
  * After each step, {@code admin check} must agree. Each process runs one node of a cluster for each protocol, because
- * starting a JVM takes most of the time. {@link SwitchToSecretTest} begins with 0.9.0 instead.
+ * starting a JVM takes most of the time.
  */
 @Tag(Baseline.TAG)
 @Order(1)

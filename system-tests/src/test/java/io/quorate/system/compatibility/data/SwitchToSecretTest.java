@@ -28,15 +28,16 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Follows the procedures of {@code docs/tls.md} under load, beginning with nodes of 0.9.0. No write may fail.
+ * Follows the procedures of {@code docs/tls.md} under load, beginning with baseline nodes without TLS. No write may fail.
  *
  * <p>The tests share their processes, because starting a JVM takes most of the time. At the deep level, each node has its own. They
- * do not inherit {@code QUORATE_SECRET}, and share a temporary home.
+ * do not inherit {@code QUORATE_SECRET}, and share a temporary home. The baseline's processes have {@code QUORATE_SECRET=none}.
  */
 @Tag(Baseline.TAG)
 class SwitchToSecretTest {
     private static final String PLAIN = "quorate.transport-tcp.tls.plain = accepted\n";
-    private static final String[] ONLY_TLS = {"accepts only connections with TLS", "0.9.0 needs a certificate"};
+    private static final String[] ONLY_TLS = {"accepts only connections with TLS", "certificate or the secret"};
+    private static final Map<String, String> NO_SECRET = Map.of("QUORATE_SECRET", "none");
     private static final Optional<Path> NONE = Optional.empty();
     private static final List<HostProcess> PROCESSES = new ArrayList<>();
 
@@ -59,23 +60,19 @@ class SwitchToSecretTest {
 
     @BeforeAll
     static void launch() throws IOException {
-        Build release = Build.of(Baseline.ninth());
+        Build release = Build.of(Baseline.newest());
         Build present = release.upgraded().with(Setup.HOME);
-        old = launchForNodes(release);
-        upgraded = launchForNodes(present);
-        oldUser = Level.isDeep() ? launch(release) : old.get(0);
-        user = launch(present);
+        old = launchForNodes(release, NO_SECRET);
+        upgraded = launchForNodes(present, Map.of());
+        oldUser = Level.isDeep() ? launch(release, NO_SECRET) : old.get(0);
+        user = launch(present, Map.of());
         PROCESSES.forEach(process -> process.assertRuns(process.build()));
     }
 
-    private static List<HostProcess> launchForNodes(Build build) throws IOException {
+    private static List<HostProcess> launchForNodes(Build build, Map<String, String> variables) throws IOException {
         return Level.isDeep()
-                ? List.of(launch(build), launch(build), launch(build))
-                : Collections.nCopies(3, launch(build));
-    }
-
-    private static HostProcess launch(Build build) throws IOException {
-        return launch(build, Map.of());
+                ? List.of(launch(build, variables), launch(build, variables), launch(build, variables))
+                : Collections.nCopies(3, launch(build, variables));
     }
 
     private static HostProcess launch(Build build, Map<String, String> variables) throws IOException {
@@ -113,7 +110,7 @@ class SwitchToSecretTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("raftFirst")
     void aLoopbackClusterSwitchesToTheHomeSecretAndBack(String protocol) throws IOException {
-        start(protocol, old, node -> "");
+        start(protocol, old, node -> PLAIN);
 
         switchAndReturn(node -> "", "", NONE);
 
@@ -125,13 +122,15 @@ class SwitchToSecretTest {
     void aClusterBeyondLoopbackSwitchesToASecretDirectoryAndBack(String protocol) throws IOException {
         Function<Node, String> bind =
                 node -> "quorate.transport-tcp.bind = \"" + node.address().replace("127.0.0.1", "0.0.0.0") + "\"\n";
-        start(protocol, old, bind);
+        start(protocol, old, node -> bind.apply(node) + PLAIN);
         Path secret = directory.resolve("tls");
         quorate(user, "secret", secret);
         Node first = cluster.node(1);
         busy.stop(first);
+        first.useSettings(bind.apply(first));
         assertThatThrownBy(() -> first.start(upgraded.get(0)))
                 .hasMessageContainingAll("n1 has no secret and no certificate", "docs/tls.md");
+        first.useSettings(bind.apply(first) + PLAIN);
         first.start(old.get(0));
         cluster.awaitService();
         busy.add(first);
@@ -167,7 +166,7 @@ class SwitchToSecretTest {
         busy.restartOneByOne(upgraded, both, () -> {});
         busy.add(connect(oldUser, NONE));
         busy.stop(client);
-        busy.restartOneByOne(old, own, () -> compareStates(oldUser, NONE));
+        busy.restartOneByOne(old, node -> own.apply(node) + PLAIN, () -> compareStates(oldUser, NONE));
         busy.finish();
     }
 
@@ -176,11 +175,12 @@ class SwitchToSecretTest {
     void aNodeThatSkipsTheFirstStepNamesItWhileTheOthersServe(String protocol) throws IOException {
         String remedy =
                 "it runs without TLS. To upgrade a running cluster, first set transport-tcp.tls.plain = accepted";
-        start(protocol, old, node -> "");
+        start(protocol, old, node -> PLAIN);
         busy.add(connect(oldUser, NONE));
         Node first = cluster.node(1);
 
         busy.stop(first);
+        first.useSettings("");
         first.start(upgraded.get(0));
 
         first.await("names the remedy", status -> status.health().contains(remedy));
@@ -213,7 +213,7 @@ class SwitchToSecretTest {
         busy.finish();
     }
 
-    /** The programs of 0.9.0 take part with certificates that are issued from the secret. */
+    /** The baseline's programs take part with certificates that are issued from the secret. */
     @ParameterizedTest(name = "{0} over {1}")
     @MethodSource("protocolsAndTransports")
     void aRotationKeepsAllClientsAndLocksTheOldSecretOut(String protocol, String transport) throws IOException {

@@ -7,7 +7,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.coordination.Coordination;
 import java.util.Optional;
 
-/** Counts the characters that clients send. This package must compile against release 0.5.0. */
+/** Counts the characters that clients send. This package must compile against the baseline. */
 final class Tally {
     static final StateMachine<Tally> MACHINE = StateMachine.of(Tally::new)
             .command(1, Add.class)

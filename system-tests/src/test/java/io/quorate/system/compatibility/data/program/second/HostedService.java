@@ -33,8 +33,7 @@ abstract class HostedService<S> implements Host.Service {
     private final StateMachine<S> machine;
 
     HostedService(StateMachine<S> own) {
-        machine = keepingResultsIfOffered(own)
-                .with(100, Coordination.MACHINE)
+        machine = own.with(100, Coordination.MACHINE)
                 .with(101, RemoteLedger.PART, 1)
                 .version(2)
                 .with(101, RemoteLedger.PART, 2)
@@ -105,18 +104,5 @@ abstract class HostedService<S> implements Host.Service {
                 .toList()
                 .forEach(outcome -> outcome.join().orThrow());
         return client.watch(content(label)).join();
-    }
-
-    /** On 0.9.0, the program keeps results, so that its data and its nodes are those of a user of that feature. */
-    @SuppressWarnings("unchecked")
-    private static <S> StateMachine<S> keepingResultsIfOffered(StateMachine<S> machine) {
-        try {
-            return (StateMachine<S>)
-                    StateMachine.class.getMethod("keepingResults").invoke(machine);
-        } catch (NoSuchMethodException e) {
-            return machine;
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -6,7 +6,7 @@ import io.quorate.system.compatibility.data.program.second.Tables;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The next release of {@link Tables}. This package is not compiled against 0.9.0. */
+/** The next release of {@link Tables}. */
 public final class MigratedTables implements Host.Service {
     private final Tables earlier = new Tables();
 
