@@ -4,7 +4,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Context;
 import java.util.Optional;
 
-/** A command that may refuse before it changes anything. The refusal becomes its result, because an exception would stop all replicas. */
+/** A command that may refuse before it changes anything. The refusal becomes its result, because an exception would delay all clients. */
 interface Refusable<R> extends Command<Keys, Refusable.Result<R>> {
     /** Has either a response or a refusal. */
     record Result<R>(Optional<R> response, Optional<Refusal> refusal) {

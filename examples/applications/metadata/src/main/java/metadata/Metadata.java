@@ -100,7 +100,7 @@ final class Metadata {
         }
     }
 
-    /** Refuses the unknown fields of a newer client before the log. In {@code apply}, they would stop all replicas. */
+    /** Refuses the unknown fields of a newer client before the log. In {@code apply}, the exception would delay all clients. */
     static void checkFile(FileInfo file) {
         checkPath(file.getPath());
         FILE.encode(file);

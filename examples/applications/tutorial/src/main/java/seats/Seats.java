@@ -59,7 +59,6 @@ public final class Seats {
 
     // @start region=machine
     static final StateMachine<Sql> MACHINE = StateMachine.stored(SqliteStore::open)
-            .failingAlone()
             .migration(Seats::createTables)
             .command(1, Reserve.class)
             .command(2, Mailed.class)

@@ -26,7 +26,7 @@ final class Reminders {
 
     /**
      * The command of the timer. It takes a limited number of rows, so that it does not delay the clients. No row can make it
-     * throw, which would end the timer.
+     * throw, which would hold up all later reminders.
      */
     record MoveDueRows() implements Command<Sql, Void> {
         @Override
@@ -58,7 +58,6 @@ final class Reminders {
     }
 
     static final StateMachine<Sql> MACHINE = StateMachine.stored(SqliteStore::open)
-            .failingAlone()
             .migration((db, context) -> {
                 db.update("create table reminder(id integer primary key, due text not null, text text not null)");
                 db.update("create index by_due on reminder(due)");

@@ -65,7 +65,6 @@ final class Channels {
     }
 
     static final StateMachine<Sql> MACHINE = StateMachine.stored(SqliteStore::open)
-            .failingAlone()
             .migration((db, context) -> {
                 db.update("create table channel(id integer primary key)");
                 db.update("create table message(id integer primary key, channel integer not null, text text)");

@@ -57,7 +57,6 @@ final class Payments {
     }
 
     static final StateMachine<Sql> MACHINE = StateMachine.stored(SqliteStore::open)
-            .failingAlone()
             .migration(Payments::createTables)
             .command(1, Pay.class)
             .command(2, Deposit.class)

@@ -38,7 +38,6 @@ final class Sales {
     }
 
     static final StateMachine<Sql> MACHINE = StateMachine.stored(SqliteStore::open)
-            .failingAlone()
             .migration((db, context) -> db.update("create table sale(product text, cents integer)"))
             .command(1, Sell.class)
             .query(10, BestSellers.class)

@@ -28,7 +28,6 @@ class SalesTest {
     @Test
     void aServiceThatIsInUseGetsTheReportWithoutANewVersion() {
         StateMachine<Sql> without = StateMachine.stored(SqliteStore::open)
-                .failingAlone()
                 .migration((db, context) -> db.update("create table sale(product text, cents integer)"))
                 .command(1, Sell.class);
         var cluster = TestCluster.of(3, without);

@@ -39,7 +39,6 @@ final class Fees {
     }
 
     static final StateMachine<Sql> MACHINE = StateMachine.stored(SqliteStore::open)
-            .failingAlone()
             .migration(Fees::createTables)
             .migration((db, context) -> context.after(Duration.ZERO, new Schedule()))
             .command(1, Schedule.class)

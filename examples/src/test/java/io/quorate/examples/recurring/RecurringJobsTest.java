@@ -25,7 +25,8 @@ class RecurringJobsTest {
 
     @Test
     void theNightlyJobGoesOnAfterANightInWhichItFails() {
-        var cluster = TestCluster.of(1, Fees.MACHINE);
+        // Otherwise, the exception would fail the test.
+        var cluster = TestCluster.of(1, Fees.MACHINE.failingAlone());
         Instant today = cluster.date().truncatedTo(ChronoUnit.DAYS);
 
         cluster.advance(Duration.ofDays(1));

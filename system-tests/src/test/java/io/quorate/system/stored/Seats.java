@@ -25,7 +25,6 @@ final class Seats {
 
     // @start region=releases
     static final StateMachine<Sql> FIRST = StateMachine.stored(SqliteStore::open)
-            .failingAlone()
             .migration((db, context) -> db.update("create table seat(id integer primary key, owner text)"))
             .command(1, Reserve.class);
 

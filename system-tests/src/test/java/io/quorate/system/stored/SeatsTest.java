@@ -133,7 +133,7 @@ class SeatsTest {
 
     @Test
     void skipEndsACommandThatRunsForEver() {
-        try (Replica<Sql> node = start(Seats.FIRST.command(9, Count.class))) {
+        try (Replica<Sql> node = start(Seats.FIRST.failingAlone().command(9, Count.class))) {
             node.propose(new Reserve(1, "ann")).join().orThrow();
             var unused = node.propose(new Count());
             skip(node, "the command");

@@ -53,7 +53,6 @@ public final class Seats {
     }
 
     static final StateMachine<Sql> MACHINE = StateMachine.stored(SqliteStore::open)
-            .failingAlone()
             .migration(Seats::createTables)
             .command(1, Reserve.class)
             .command(2, Mailed.class)
