@@ -23,10 +23,12 @@ public interface Command<S, R> {
      * <p>The method must be deterministic: use only the state, the context and this command's components. A clock, a random
      * number or a hash map's iteration order would make the replicas diverge.
      *
-     * <p><b>Return a rejection as a result instead of throwing.</b> A replica cannot skip a command without diverging, so by
-     * default an exception degrades every replica on which it is thrown. A degraded replica still stores the log and reports
-     * the error in its health, but applies no commands and answers no clients. A restart replays the command, so it helps only
-     * with a release that no longer throws. With {@link StateMachine#failingAlone}, only this command fails.
+     * <p><b>Return a rejection as a result instead of throwing.</b> A command that throws has no effect on any replica, its future
+     * fails with a {@link CommandFailedException}, and the cluster keeps running. But all clients wait while the command is
+     * undone, and the cluster is slower until its nodes have restarted, because the leader then tries each command first.
+     *
+     * <p>A full heap or a database failure {@linkplain ReplicaStatus.Health.State#DEGRADED degrades} the replica instead. So does
+     * any exception if the state cannot be undone, as in a store without {@link Store#rollback}.
      *
      * @param state the state to modify
      * @param context the command's index, time and timers, which are identical on all replicas

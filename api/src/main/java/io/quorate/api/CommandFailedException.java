@@ -1,7 +1,7 @@
 package io.quorate.api;
 
 /**
- * Signals that a command threw and had no effect on any replica; see {@link StateMachine#failingAlone}. The cluster keeps
+ * Signals that a command threw and had no effect on any replica; see {@link Command#apply}. The cluster keeps
  * running. Proposing the command again will probably fail too, and a retry within its session gets this same answer.
  */
 public final class CommandFailedException extends IllegalStateException {

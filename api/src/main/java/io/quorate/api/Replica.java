@@ -46,8 +46,7 @@ public interface Replica<S> extends Client<S> {
      * Proposes a command, which is applied at most once. Commands that one thread proposes on one replica are applied in
      * order, or not at all.
      *
-     * <p>With {@link StateMachine#failingAlone}, the future fails with a {@link CommandFailedException} if the command
-     * throws.
+     * <p>If the command throws, it has no effect, and the future fails with a {@link CommandFailedException}.
      *
      * @param command a command registered with the {@link StateMachine}
      * @param <R> the result type

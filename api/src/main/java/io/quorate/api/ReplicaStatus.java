@@ -96,9 +96,10 @@ public record ReplicaStatus(
             /** Is no longer a member. */
             REMOVED,
             /**
-             * Stores the log and votes, but applies no commands and answers no clients. The state machine threw an
-             * exception, or this release cannot read a command or snapshot. A restart replays the command, so it helps only
-             * once the cause is fixed. By default, a command that throws degrades every replica.
+             * Stores the log and votes, but applies no commands and answers no clients. The heap is full, the database
+             * has failed, this release cannot read a command or snapshot, or a command has thrown that cannot fail alone, for
+             * instance because it has worked on another replica. A restart replays the command, so it helps only once the cause
+             * is fixed.
              */
             DEGRADED,
             /** Stopped itself after a storage failure or a broken invariant. */

@@ -44,8 +44,7 @@ public interface Session<S> extends AutoCloseable {
      *
      * <p>There is no deadline. The session keeps retrying the command even if you stop waiting for the future.
      *
-     * <p>With {@link StateMachine#failingAlone}, the future fails with a {@link CommandFailedException} if the command
-     * throws.
+     * <p>If the command throws, it has no effect, and the future fails with a {@link CommandFailedException}.
      *
      * @param command a command registered with the {@link StateMachine}
      * @param <R> the result type

@@ -33,7 +33,7 @@
  *   <li>If the leader role slows down every node, the leadership settles after a few transfers. That leader can fall behind under
  *       overload, and its timers then fire late. Extra work that starts more than 10 s after a node takes over looks like a slow
  *       node, so the transfers continue.
- *   <li>With {@code failingAlone()}, a leader with a slow state machine slows down all commands until it transfers the leadership
+ *   <li>While commands need verdicts, a leader with a slow state machine slows them all down until it transfers the leadership
  *       to a faster voter. With a database and 1.5 s syncs on all nodes, almost nothing is decided in time, and only faster disks
  *       help.
  *   <li>While anyone holds a lease shorter than a minute, each node keeps at most 384 commands in flight in the log, or more if

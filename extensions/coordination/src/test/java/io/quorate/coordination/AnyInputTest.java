@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Remote clients choose every value of a command, and a command that throws would stop all replicas. */
+/** Remote clients choose every value of a command, and a command that throws would delay all clients. */
 @Tag("slow")
 class AnyInputTest {
     private static final UUID FIRST = new UUID(1, 1);

@@ -183,7 +183,7 @@ class CoordinationStateTest {
         assertThat(log.state().item(key)).isEmpty();
     }
 
-    /** An exception would stop all replicas at this command, also after a restart. So every caller must be refused earlier. */
+    /** An exception in this command would delay all clients, so every caller must be refused earlier. */
     @Test
     void noCommandStopsTheReplicas() {
         Randomness random = new Randomness(3);

@@ -88,7 +88,7 @@ class TimersTest {
         return Timers.millis(date.getEpochSecond(), date.getNano());
     }
 
-    /** An exception would stop all replicas. */
+    /** An exception would make the command fail. */
     @Test
     void everyDelayAndDateIsPossible() {
         assertThat(millis(Duration.ofNanos(1))).as("never early").isEqualTo(1);

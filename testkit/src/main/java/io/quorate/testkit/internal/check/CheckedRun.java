@@ -121,9 +121,7 @@ final class CheckedRun<S> {
     }
 
     private String advice(int version) {
-        return (restarted.application.failsAlone(version)
-                        ? "\nThe command would fail alone, but all clients wait while the replicas undo it."
-                        : "\nAn exception stops all replicas at this command.")
+        return "\nThe command would fail alone, but all clients wait while the replicas undo it."
                 + " Return a rejection as a result, such as Optional.empty()."
                 + (restarted.application.migrations(1, version).isEmpty()
                         ? ""
