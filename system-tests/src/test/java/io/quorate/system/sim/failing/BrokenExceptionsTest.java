@@ -3,6 +3,7 @@ package io.quorate.system.sim.failing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import io.quorate.Quorate;
 import io.quorate.api.Command;
 import io.quorate.api.CommandFailedException;
@@ -109,9 +110,10 @@ class BrokenExceptionsTest {
         return new ShopCluster(SimSetup.of(Quorate.with().protocol("raft"), 1), machine);
     }
 
-    @Test
-    void eachFailsAlone() {
-        ShopCluster cluster = start(PLAIN.failingAlone());
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachFailsAlone(boolean trustsNobody) {
+        ShopCluster cluster = start(trustsNobody ? PLAIN.failingAlone() : PLAIN);
         cluster.untilAllServe();
         for (Kind kind : Kind.values()) {
             Throwable failure = cluster.done(cluster.replica("n1").propose(new Throw(kind)))
@@ -126,8 +128,8 @@ class BrokenExceptionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void withoutFailingAloneItDegradesAndHaltsNobody(Kind kind) {
-        ShopCluster cluster = start(PLAIN);
+    void withoutUndoItDegradesAndHaltsNobody(Kind kind) {
+        ShopCluster cluster = start(Shop.withoutUndo(false).command(9, Throw.class).value(10, Kind.class));
         cluster.untilAllServe();
         cluster.done(cluster.replica("n1").propose(new Throw(kind)));
         cluster.until("the failure", () -> cluster.is("n2", State.DEGRADED));
