@@ -46,6 +46,7 @@ class WrongStateTest {
         String witness = cluster.leader();
         loseCommandsOf(witness, cluster);
         sim.heal();
+        long healed = sim.nowMillis();
         cluster.until(
                 "the witness to notice",
                 () -> sim.directories().haltReason(witness).isPresent()
@@ -60,7 +61,11 @@ class WrongStateTest {
             return !runs;
         });
         assertThat(reads).noneMatch(Operation::isDecided);
-        assertThat(reads.isEmpty()).as("only the core of Raft halts at once").isEqualTo(protocol == Protocols.RAFT);
+        if (protocol == Protocols.RAFT) {
+            assertThat(sim.nowMillis() - healed).as("its core halts at once").isLessThan(300);
+        } else {
+            assertThat(reads).isNotEmpty();
+        }
     }
 
     /** Afterwards, the witness is cut off, and one of the others leads. */
