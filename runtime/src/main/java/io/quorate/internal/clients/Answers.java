@@ -2,6 +2,7 @@ package io.quorate.internal.clients;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
+import io.quorate.internal.command.OpenCommands;
 import io.quorate.internal.lanes.Guard;
 import io.quorate.internal.messages.FailedAnswers;
 import io.quorate.internal.messages.RemoteAnswer;
@@ -48,8 +49,9 @@ final class Answers {
             case AHEAD -> Cause.AHEAD;
             case SETTLED -> Cause.SETTLED;
             case ANOTHER -> Cause.TAKEN;
+            case DROPPED -> Cause.REFUSED; // A client repeats a command after Cause.DROPPED.
         };
-        return new Failure(id, cause, "");
+        return new Failure(id, cause, cause == Cause.REFUSED ? OpenCommands.DROPPED.reason() : "");
     }
 
     static String tooLarge(String value) {

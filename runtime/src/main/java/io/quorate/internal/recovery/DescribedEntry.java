@@ -92,6 +92,8 @@ final class DescribedEntry {
         command.values().ifPresentOrElse(values -> put("values", values), () -> put("raw", command.content()));
         if (rulings.refuses(index, caller)) {
             put("refused", "too many commands of its caller have failed");
+        } else if (rulings.drops(index)) {
+            put("refused", "it has thrown while many commands were failing");
         }
     }
 
@@ -115,6 +117,8 @@ final class DescribedEntry {
                             trust.processes().stream()
                                     .map(one -> one.node().text())
                                     .toList());
+        } else if (entry instanceof SystemEntry.Drop drop) {
+            kind("drop").put("indexes", drop.indexes());
         } else {
             kind(entry instanceof SystemEntry.Marker ? "marker" : "check");
         }

@@ -2,6 +2,7 @@ package io.quorate.internal.recovery;
 
 import io.quorate.api.EntryKind;
 import io.quorate.internal.data.SystemEntry;
+import io.quorate.internal.data.SystemEntry.Drop;
 import io.quorate.internal.data.SystemEntry.Refusal;
 import io.quorate.internal.data.SystemEntry.Verdict;
 import io.quorate.internal.data.Trust;
@@ -141,6 +142,8 @@ final class Outcomes {
             } else if (own instanceof Refusal refusal && refusal.first() <= cut.index()) {
                 rulings.add(
                         new Refusal(refusal.first(), Math.min(refusal.last(), cut.index()), refusal.caller()).encode());
+            } else if (own instanceof Drop drop && drop.first() <= cut.index()) {
+                rulings.add(drop.upTo(cut.index()).encode());
             }
         });
         if (marker < cut.index()) {

@@ -8,16 +8,18 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongConsumer;
 
 /**
- * Finds the verdicts and refusals for a reader that walks through a log. A first pass measures how far they lie behind their
+ * Finds the verdicts, refusals and drops for a reader that walks through a log. A first pass measures how far they lie behind their
  * entries, so that only those within this distance are kept in memory. Not thread-safe.
  */
 final class RulingsAhead {
     private final EntryCursor ahead;
     private final TreeMap<Long, SystemEntry.Verdict> verdicts = new TreeMap<>();
     private final List<SystemEntry.Refusal> refusals = new ArrayList<>();
+    private final TreeSet<Long> dropped = new TreeSet<>();
     private long distance;
 
     RulingsAhead(LogStorage storage, Recovery recovery, LongConsumer progress) throws IOException {
@@ -31,6 +33,8 @@ final class RulingsAhead {
                 distance = Math.max(distance, all.index() - verdict.index());
             } else if (entry instanceof SystemEntry.Refusal refusal) {
                 distance = Math.max(distance, all.index() - refusal.first());
+            } else if (entry instanceof SystemEntry.Drop drop) {
+                distance = Math.max(distance, all.index() - drop.first());
             }
         }
     }
@@ -43,10 +47,13 @@ final class RulingsAhead {
                 verdicts.putIfAbsent(verdict.index(), verdict);
             } else if (entry instanceof SystemEntry.Refusal refusal) {
                 refusals.add(refusal);
+            } else if (entry instanceof SystemEntry.Drop drop) {
+                dropped.addAll(drop.indexes());
             }
         }
         verdicts.headMap(index).clear();
         refusals.removeIf(refusal -> refusal.last() < index);
-        return new Rulings(verdicts, refusals);
+        dropped.headSet(index).clear();
+        return new Rulings(verdicts, refusals, dropped);
     }
 }

@@ -20,6 +20,13 @@ public final class SessionCommand {
     /** Detects two different commands that a client has sent with the same sequence by mistake. */
     int checksum;
 
+    private boolean hasDeadline;
+
+    /** True if the client may give the command up, and go on with the next one. */
+    public boolean hasDeadline() {
+        return hasDeadline;
+    }
+
     /**
      * Reads the head of an entry, if that is a valid command.
      *
@@ -29,6 +36,7 @@ public final class SessionCommand {
         if (!SessionEntry.isCommand(payload)) {
             return false;
         }
+        hasDeadline = SessionEntry.hasDeadline(payload);
         payload.get();
         session = payload.getLong();
         sequence = payload.getLong();

@@ -11,6 +11,7 @@ import java.util.Optional;
  * <pre>
  * opening: byte 1 | int sessions | long bytes
  * command: byte 2 | long session | long sequence | long settled | command
+ * command with a deadline: the same with byte 13
  * </pre>
  *
  * <p>The number of a session follows from the index of its opening. {@link SessionCommand} reads a command.
@@ -25,6 +26,7 @@ public final class SessionEntry {
     private static final int OPENING_BYTES = 1 + Integer.BYTES + Long.BYTES;
     private static final byte OPENING = 1;
     private static final byte COMMAND = 2;
+    private static final byte WITH_DEADLINE = 13;
     /** A sequence that no session reaches. */
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -46,14 +48,25 @@ public final class SessionEntry {
      * @param settled the client no longer needs answers up to this sequence
      */
     public static byte[] command(long session, long sequence, long settled, byte[] command) {
-        return head(session, sequence, settled, ByteBuffer.allocate(HEAD + command.length))
+        return head(session, sequence, settled, false, ByteBuffer.allocate(HEAD + command.length))
                 .put(command)
                 .array();
     }
 
-    /** Appends the bytes before a command to a buffer, and returns that buffer. */
-    public static ByteBuffer head(long session, long sequence, long settled, ByteBuffer to) {
-        return to.put(COMMAND).putLong(session).putLong(sequence).putLong(settled);
+    /**
+     * Appends the bytes before a command to a buffer, and returns that buffer.
+     *
+     * @param hasDeadline lets a {@link SystemEntry.Drop} end the command. Allowed only after the first {@code Trust} entry
+     */
+    public static ByteBuffer head(long session, long sequence, long settled, boolean hasDeadline, ByteBuffer to) {
+        return to.put(hasDeadline ? WITH_DEADLINE : COMMAND)
+                .putLong(session)
+                .putLong(sequence)
+                .putLong(settled);
+    }
+
+    static boolean hasDeadline(ByteBuffer command) {
+        return command.get(command.position()) == WITH_DEADLINE;
     }
 
     /**
@@ -76,7 +89,7 @@ public final class SessionEntry {
 
     static boolean isCommand(ByteBuffer bytes) {
         int at = bytes.position();
-        if (bytes.remaining() < HEAD || bytes.get(at) != COMMAND) {
+        if (bytes.remaining() < HEAD || (bytes.get(at) != COMMAND && !hasDeadline(bytes))) {
             return false;
         }
         long settled = bytes.getLong(at + SETTLED);

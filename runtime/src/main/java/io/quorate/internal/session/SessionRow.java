@@ -38,13 +38,16 @@ final class SessionRow {
      * @param index the log index where the command was applied
      * @param checksum the checksum of the command
      * @param result the encoded result; empty for null
-     * @param hasFailed true if the command has thrown. The result is then the reason, in UTF-8
+     * @param hasFailed true if the command has thrown. The result is then the reason, in UTF-8, or empty if the leader has dropped it
      */
     record Result(long index, int checksum, Optional<byte[]> result, boolean hasFailed) {
         SessionVerdict verdict() {
-            return hasFailed
-                    ? new SessionVerdict.Failed(index, new String(result.orElseThrow(), StandardCharsets.UTF_8))
-                    : new SessionVerdict.Answered(index, result);
+            if (!hasFailed) {
+                return new SessionVerdict.Answered(index, result);
+            }
+            return result.isPresent()
+                    ? new SessionVerdict.Failed(index, new String(result.get(), StandardCharsets.UTF_8))
+                    : SessionVerdict.Refusal.DROPPED;
         }
 
         int bytes() {

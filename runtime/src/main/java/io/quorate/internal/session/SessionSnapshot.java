@@ -23,7 +23,7 @@ public record SessionSnapshot(SessionBounds bounds, List<SessionRow> rows) {
     private static final int MAX_HEAD = 32;
     private static final int MAX_BYTES = (int) SessionBounds.MAX_BYTES;
 
-    /** Is added to the index of a command that has failed. Only snapshots with a head of format 7 contain such a command. */
+    /** Is added to the index of a command that has failed. Only snapshots with a head of format 7 or later contain such a command. From format 10 on, it has no result if it was dropped. */
     private static final long FAILED = 1L << 62;
 
     /** An empty session table. */

@@ -166,6 +166,12 @@ public final class SessionTable {
         return failure.verdict();
     }
 
+    /** Stores that the leader has dropped a command, so that the next one may follow, and a repetition has no effect either. */
+    public SessionVerdict keepDropped(SessionCommand command, long index) {
+        keep(command, new Result(index, command.checksum, Optional.empty(), true));
+        return SessionVerdict.Refusal.DROPPED;
+    }
+
     private void keep(SessionCommand command, Result result) {
         SessionRow row = use(command.session);
         Invariant.check(row != null, () -> "a session was removed before its command had a result");

@@ -36,11 +36,13 @@ public sealed interface SessionVerdict {
     enum Refusal implements SessionVerdict {
         /** The session does not exist, or it was removed. */
         UNKNOWN,
-        /** Earlier commands of the session have not been applied yet. */
+        /** Earlier commands of the session have not been applied yet, or the leader has put the command off. The client repeats it. */
         AHEAD,
         /** The client said before that it no longer needs the answer, so it is not kept. */
         SETTLED,
         /** Another command with the same sequence was applied. */
-        ANOTHER
+        ANOTHER,
+        /** The leader has dropped the command, at this entry or an earlier one. Its sequence is used up. */
+        DROPPED
     }
 }

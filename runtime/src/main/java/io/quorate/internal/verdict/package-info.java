@@ -56,6 +56,21 @@
  *   <li>What a successful command does follows from the log, whether its process is trusted, tries it, or replays it.
  * </ol>
  *
+ * <h2>Failures that pile up</h2>
+ *
+ * <p>An undo in memory loads a snapshot, so a few failures a second would take all of the leader's time. From the first {@code Trust}
+ * entry on, one undo serves all failures in the log ({@code Probes}).
+ *
+ * <ol>
+ *   <li>If a failure has waited behind earlier ones, the leader first runs the following entries on the spoiled state, for a limited time.
+ *       This {@code Probe} shows nothing, and ends before the next switch, check or {@code Trust} entry.
+ *   <li>The leader appends a {@code Drop} with the commands that have thrown there. They end as {@code Dropped}, and never as failed,
+ *       because the spoiled state may be the cause. Like a failure, a drop needs commands that no trusted process can have shown.
+ *   <li>A dropped command of a remote client uses up its sequence, so the later commands of that session go on. The session keeps the
+ *       drop like a result. An explicit session allows no gaps, so it repeats the command until a trial judges it. The entry of a
+ *       command tells the two apart: only the former has a deadline.
+ * </ol>
+ *
  * <h2>Before the marker</h2>
  *
  * <p>Release 0.3.0 has logged a verdict only for an entry that had thrown. The rules above therefore begin at the <em>marker</em>, and

@@ -10,6 +10,7 @@ import io.quorate.internal.data.Rulings;
 import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.data.SystemEntry.Refusal;
 import io.quorate.internal.data.SystemEntry.Verdict;
+import io.quorate.internal.data.Trust;
 import io.quorate.internal.log.FakeStorage;
 import io.quorate.internal.setup.RecoveredState;
 import io.quorate.internal.snapshot.StartSnapshot;
@@ -57,7 +58,7 @@ class LoggedVerdictsTest {
     }
 
     static List<byte[]> rulings() {
-        return List.of(FAILURE.encode(), REFUSAL.encode());
+        return List.of(FAILURE.encode(), REFUSAL.encode(), new SystemEntry.Drop(List.of(2L, 3L)).encode());
     }
 
     @ParameterizedTest
@@ -65,6 +66,15 @@ class LoggedVerdictsTest {
     void aFailureOrRefusalVoidsTheTrialOfItsEntry(byte[] ruling) {
         append(4, ruling);
         assertThat(log.changedFrom()).isEqualTo(2);
+    }
+
+    @Test
+    void aProbeEndsBeforeTheNextTrustEntry() {
+        append(4, new Trust(Trust.Rule.FAIL, List.of(new Trust.Process(N1.node(), 1))).encode());
+        log.append(5, Blocks.commands("n1", 1, 4, "d", "e"));
+        assertThat(List.of(1L, 3L, 5L))
+                .map(thrown -> Probes.lastToProbe(log, thrown))
+                .containsExactly(3L, 3L, 6L);
     }
 
     @Test

@@ -134,6 +134,24 @@ class LogDetailsTest {
     }
 
     @Test
+    void aDropRefusesOnlyItsOwnEntries() throws IOException {
+        Origin one = new Origin(NodeId.of("n1"), 1);
+        EntryBlock block = new EntryBlock.Builder()
+                .add(one, 1, new byte[] {1, 'a'})
+                .add(one, 2, new byte[] {1, 'b'})
+                .add(one, 3, new byte[] {1, 'c'})
+                .addOfSession(one, SystemEntry.OF_LEADER, new SystemEntry.Drop(List.of(1L, 3L)).encode())
+                .build();
+        try (LogStorage storage = new FileLogStorage(new FileSettings(Path.of(log())))) {
+            storage.recover();
+            storage.write(new LogWrite(0, Mark.NONE, 1, List.of(block), Map.of(LogWrite.Cell.PROTOCOL, new byte[1])));
+        }
+        assertThat(run(log(), "--details").out())
+                .contains("raw=\"a\" refused=", "raw=\"c\" refused=", "4 - drop indexes=[1")
+                .doesNotContain("raw=\"b\" refused=");
+    }
+
+    @Test
     void aTimeMayHaveAnyUnambiguousForm() {
         assertThat(List.of(
                         "2026-03-01T14:30:00Z",

@@ -215,8 +215,8 @@ class PointInTimeTest {
 
     /** The command would work in the copy. Only entries after the cut say that it has no effect. */
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aCommandNeedsItsVerdictAndKeepsIt(boolean isRefused) throws IOException {
+    @ValueSource(strings = {"refusal", "drop", "failure"})
+    void aCommandNeedsItsVerdictAndKeepsIt(String kind) throws IOException {
         Path shop = file("shop", "");
         long model;
         try (Replica<Shelf> node = startAndBackUp(shop)) {
@@ -234,10 +234,13 @@ class PointInTimeTest {
         Path copy = file("copy", "");
         assertThat(restore(ExitCode.UNUSABLE, shop, open, copy)).contains("to index " + (open - 1));
 
-        byte[] ruling = isRefused
-                ? new Refusal(open, open, Caller.of(origin)).encode()
-                : Verdict.failed(1, new CommandFailure(open, "the command", "a defect", ""))
+        byte[] ruling = switch (kind) {
+            case "refusal" -> new Refusal(open, open, Caller.of(origin)).encode();
+            case "drop" -> new SystemEntry.Drop(List.of(open)).encode();
+            default ->
+                Verdict.failed(1, new CommandFailure(open, "the command", "a defect", ""))
                         .encode();
+        };
         appendDecided(
                 shop,
                 new EntryBlock.Builder()

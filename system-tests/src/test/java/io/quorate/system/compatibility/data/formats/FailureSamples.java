@@ -6,6 +6,7 @@ import io.quorate.internal.data.Caller;
 import io.quorate.internal.data.CommandFailure;
 import io.quorate.internal.data.Rulings;
 import io.quorate.internal.data.SystemEntry;
+import io.quorate.internal.data.SystemEntry.Drop;
 import io.quorate.internal.data.SystemEntry.Refusal;
 import io.quorate.internal.data.SystemEntry.Verdict;
 import io.quorate.internal.format.Application;
@@ -13,19 +14,24 @@ import io.quorate.internal.messages.FailedAnswers;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.session.SessionBounds;
+import io.quorate.internal.session.SessionCommand;
 import io.quorate.internal.session.SessionEntry;
+import io.quorate.internal.session.SessionSnapshot;
+import io.quorate.internal.session.SessionTable;
 import io.quorate.internal.state.Applier;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Mark;
 import io.quorate.system.compatibility.data.formats.StoreSamples.Add;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What commands that fail alone leave behind: verdicts, refusals, the marker, snapshots, the remembered rules, and the answer. */
+/** What commands that fail alone leave behind: verdicts, refusals, drops, the marker, snapshots, the remembered rules, and the answer. */
 final class FailureSamples {
     private static final Mark END = new Mark(3, 9);
     private static final Mark AFTER_MARKER = new Mark(7, 9);
@@ -53,6 +59,9 @@ final class FailureSamples {
                         (SystemEntry.Marker) find(bytes)),
                 refusal("log/refusal-of-origin", Caller.of(LogSamples.ORIGIN)),
                 refusal("log/refusal-of-session", Caller.ofSession(300)),
+                Sample.of("log/drop", new Drop(List.of(299L, 400L)), Drop::encode, bytes -> (Drop) find(bytes)),
+                Sample.of("log/command-with-deadline", withDeadline(), bytes -> bytes, FailureSamples::readDeadline),
+                Sample.of("snapshot/session-with-drop", dropped(), FailureSamples::write, FailureSamples::readSessions),
                 Sample.of(
                         "snapshot/with-marker",
                         marked(),
@@ -75,6 +84,35 @@ final class FailureSamples {
 
     private static Sample<Refusal> refusal(String name, Caller caller) {
         return Sample.of(name, new Refusal(299, 400, caller), Refusal::encode, bytes -> (Refusal) find(bytes));
+    }
+
+    private static byte[] withDeadline() {
+        return SessionEntry.head(300, 1, 0, true, ByteBuffer.allocate(SessionEntry.HEAD))
+                .array();
+    }
+
+    private static byte[] readDeadline(byte[] bytes) {
+        SessionCommand head = new SessionCommand();
+        return head.read(ByteBuffer.wrap(bytes)) && head.hasDeadline() ? bytes : new byte[0];
+    }
+
+    private static SessionSnapshot dropped() {
+        SessionTable table = new SessionTable();
+        SessionCommand head = new SessionCommand();
+        table.open(300, new SessionBounds(500, 70_000));
+        head.read(ByteBuffer.wrap(withDeadline()));
+        table.keepDropped(head, 301);
+        return table.kept();
+    }
+
+    private static byte[] write(SessionSnapshot sessions) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        sessions.write(out);
+        return out.toByteArray();
+    }
+
+    private static SessionSnapshot readSessions(byte[] bytes) throws IOException {
+        return SessionSnapshot.read(new ByteArrayInputStream(bytes));
     }
 
     private static SystemEntry find(byte[] bytes) {
