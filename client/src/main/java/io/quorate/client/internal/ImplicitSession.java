@@ -27,6 +27,9 @@ class ImplicitSession extends CommandStream {
     /** False after a session has failed, because the other spare ones are older. */
     private boolean mayBorrow = true;
 
+    /** The most time left in a command that the node has refused as too late, since the stream last went back. */
+    private long tooLittleTicks;
+
     private Optional<SessionReturn> farewell = Optional.empty();
 
     ImplicitSession(ClientCore core) {
@@ -148,10 +151,12 @@ class ImplicitSession extends CommandStream {
     @Override
     void goesBack() {
         boolean isSteady = times.areSteady(core.now());
+        long needed = Math.max(core.needed(times), tooLittleTicks) + core.marginTicks();
+        tooLittleTicks = 0;
         while (isPaced()
                 && first() instanceof Proposal<?> oldest
                 && !oldest.mayBeApplied()
-                && oldest.due() <= core.now() + backlog.minLeft(core.needed(times) + core.marginTicks())) {
+                && oldest.due() <= core.now() + backlog.minLeft(needed)) {
             oldest.shed(isSteady);
         }
     }
@@ -183,6 +188,7 @@ class ImplicitSession extends CommandStream {
                 endWith(() -> new Outcome.Overloaded<>(full.pending(), full.limit()));
                 if (full.pending() == full.limit()) { // The node has memory left, so it has found the time too short.
                     times.refused(core.now(), sentAt, deadline - sentAt);
+                    tooLittleTicks = Math.max(tooLittleTicks, deadline - sentAt);
                     backlog.refused(core.now(), late -> ((Proposal<?>) late).shed(true));
                 }
             } else if (answer instanceof Failure failure) {

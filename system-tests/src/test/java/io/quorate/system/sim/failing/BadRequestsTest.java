@@ -2,6 +2,7 @@ package io.quorate.system.sim.failing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import io.quorate.Quorate;
 import io.quorate.api.Client;
 import io.quorate.api.Command;
@@ -246,13 +247,24 @@ class BadRequestsTest {
         "remote at a follower, 100",
         "remote at the leader, 100"
     })
-    void aCallerWithFewGoodCommandsLosesNoneBesideAConnectedClient(String place, int rate) {
+    void aCallerWithFewGoodCommandsLosesNoneBesideANewClient(String place, int rate) {
         start("raft", false);
         Client<Ledger> other = remote(false).client();
-        good.send(other, Kind.GOOD); // Opens its session.
-        awaitAnswers(0);
         send(callers(place), 1, rate, Kind.BAD);
         perSecond(20, () -> good.send(other, Kind.GOOD));
+        awaitAnswers(STORM_MILLIS);
+
+        assertThat(good.outcomes.keySet()).as("%s", good).containsOnly("Decided");
+    }
+
+    /** The nodes' windows are still in their slow start, so the client's first commands are too late. Its backlog must not last. */
+    @Test
+    void aClientThatHasFallenBehindAtTheClustersFirstCommandsCatchesUp() {
+        start("raft", false);
+        send(this::anyServer, 1, 100, Kind.BAD);
+        Client<Ledger> client = remote(false).client();
+        long recovered = sim.nowMillis() + 4_000;
+        perSecond(20, () -> (sim.nowMillis() < recovered ? new Tally() : good).send(client, Kind.GOOD));
         awaitAnswers(STORM_MILLIS);
 
         assertThat(good.outcomes.keySet()).as("%s", good).containsOnly("Decided");
