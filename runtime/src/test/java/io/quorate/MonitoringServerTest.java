@@ -75,7 +75,7 @@ class MonitoringServerTest extends ConfCase {
             serve(replica);
             replica.propose(new Add(1)).join().orThrow();
             replica.propose(new Add(2)).join().orThrow();
-            replica.propose(new Add(13)).join();
+            replica.propose(new Add(Add.FILLS_HEAP)).join();
             List<String> lines = get("/metrics").lines().toList();
             assertThat(lines.get(0)).startsWith("200 # HELP quorate_has_leader 1 if");
             assertThat(lines)
@@ -127,11 +127,11 @@ class MonitoringServerTest extends ConfCase {
             await(replica, "SERVING");
             assertThat(get("/health/ready")).isEqualTo("200 serving\n");
             assertThat(get("/health/live")).isEqualTo("200 serving\n");
-            replica.propose(new Add(13)).join();
+            replica.propose(new Add(Add.FILLS_HEAP)).join();
             await(replica, "DEGRADED");
             assertThat(get("/health/ready")).isEqualTo("503 degraded\n");
             assertThat(get("/health/live")).isEqualTo("200 degraded\n");
-            assertThat(replica.status().health().detail()).contains("unlucky");
+            assertThat(replica.status().health().detail()).contains("Java heap space");
         }
     }
 

@@ -43,10 +43,15 @@ public abstract class ConfCase {
 
     /** Adds a number, and fails for 13. */
     public record Add(long amount) implements Command<Sum, Long> {
+        /** The amount that degrades the replica. */
+        public static final long FILLS_HEAP = Long.MAX_VALUE;
+
         @Override
         public Long apply(Sum state, Context context) {
             if (amount == 13) {
                 throw new IllegalStateException("unlucky");
+            } else if (amount == FILLS_HEAP) {
+                throw new OutOfMemoryError("Java heap space");
             }
             return state.sum += amount;
         }

@@ -91,7 +91,7 @@ class ClosingTest extends ConfCase {
             }
         });
         replica.onChange(status -> heard.add(status.health().state()));
-        replica.propose(new Add(13)).join();
+        replica.propose(new Add(Add.FILLS_HEAP)).join();
         entered.join();
         replica.close();
         assertThat(storageClosed).isDone();
@@ -102,7 +102,7 @@ class ClosingTest extends ConfCase {
     @Test
     void aClientThatAnswersEachRefusalWithANewCommandDoesNotStopTheLoop() {
         Replica<Sum> replica = start(withLines());
-        replica.propose(new Add(13)).join();
+        replica.propose(new Add(Add.FILLS_HEAP)).join();
         retry(replica);
         entered.join();
         assertThat(replica.snapshot().handle((index, failure) -> failure).join())
