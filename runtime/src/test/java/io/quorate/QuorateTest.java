@@ -3,10 +3,6 @@ package io.quorate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import java.io.OutputStream;
-import java.io.InputStream;
-import java.io.DataOutputStream;
-import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StateMachine;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.Consistency;
@@ -87,22 +83,10 @@ class QuorateTest extends ConfCase {
         }
     }
 
-    private static final class SumFormat implements SnapshotFormat<Sum> {
-        @Override
-        public void save(Sum state, OutputStream out) throws IOException {
-            new DataOutputStream(out).writeLong(state.sum());
-        }
-
-        @Override
-        public Sum load(InputStream in) {
-            throw new UnsupportedOperationException("the test loads no snapshot");
-        }
-    }
-
     @Test
     void aStateThatCannotBeUndoneIsOutOfUseAfterAnExceptionAndTheLogGoesOn() throws Exception {
         Sum only = new Sum();
-        StateMachine<Sum> machine = StateMachine.of(() -> only).snapshots(new SumFormat()).command(1, Add.class);
+        StateMachine<Sum> machine = StateMachine.of(() -> only).command(1, Add.class);
         CompletableFuture<String> degraded = new CompletableFuture<>();
         try (Replica<Sum> replica = builder().start(file(withLines()), machine)) {
             replica.onChange(status -> {

@@ -4,6 +4,7 @@ import io.quorate.api.Change.Progress;
 import io.quorate.api.Change.Result;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.change.DryRun;
+import io.quorate.internal.data.SystemEntry.FailedTimerOrder;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.plugin.Dialer;
@@ -178,6 +179,16 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
      */
     public void skip(long index) throws IOException {
         ask(new AdminRequest.Skip(index, false), Long.class);
+    }
+
+    /**
+     * Drops failed timers, or lets the leader retry them. Waits until the order is decided, but not for the retries.
+     *
+     * @return the number of timers
+     * @throws IOException as for all calls; also if there is no such failed timer
+     */
+    public long order(FailedTimerOrder order) throws IOException {
+        return ask(new AdminRequest.OfFailedTimers(order), Long.class);
     }
 
     /**

@@ -18,6 +18,7 @@ import io.quorate.internal.change.ChangeRequest.RemoveLearner;
 import io.quorate.internal.change.ChangeRequest.TransferLeadership;
 import io.quorate.internal.change.ChangeRequest.UpdateAddress;
 import io.quorate.internal.change.DryRun;
+import io.quorate.internal.data.SystemEntry.FailedTimerOrder;
 import io.quorate.internal.messages.TaggedCodec;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Reception;
@@ -76,7 +77,12 @@ final class AdminCodec {
                     9,
                     AdminRequest.Skip.class,
                     (it, out) -> out.number(it.index()).flag(it.dryRun()),
-                    in -> new AdminRequest.Skip(in.number(), in.flag()));
+                    in -> new AdminRequest.Skip(in.number(), in.flag()))
+            .add(
+                    10,
+                    AdminRequest.OfFailedTimers.class,
+                    (it, out) -> it.order().write(out),
+                    in -> new AdminRequest.OfFailedTimers(FailedTimerOrder.read(in)));
 
     /** The answers. All except {@link Progress} end a request. {@link Refused} is also the answer to a bad request. */
     static final Codec<Object> ANSWERS = new TaggedCodec<>(Reception.MAX_ANSWER_BYTES)

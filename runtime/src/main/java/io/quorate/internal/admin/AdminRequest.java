@@ -1,6 +1,7 @@
 package io.quorate.internal.admin;
 
 import io.quorate.internal.change.ChangeRequest;
+import io.quorate.internal.data.SystemEntry.FailedTimerOrder;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Reception;
 
@@ -61,6 +62,9 @@ public sealed interface AdminRequest {
      * @param dryRun true if the answer is only a {@link io.quorate.internal.change.DryRun}
      */
     record Skip(long index, boolean dryRun) implements AdminRequest {}
+
+    /** Retries or drops failed timers. The answer is their number. */
+    record OfFailedTimers(FailedTimerOrder order) implements AdminRequest {}
 
     /**
      * Makes a change, or only asks for its steps.

@@ -112,6 +112,8 @@ public final class AdminServer implements Reception {
             return Optional.of(command(change.request()));
         } else if (request instanceof AdminRequest.Skip skip) {
             return Optional.of("skip " + skip.index() + (skip.dryRun() ? " (dry run)" : ""));
+        } else if (request instanceof AdminRequest.OfFailedTimers timers) {
+            return Optional.of(timers.order().text());
         } else if (request instanceof AdminRequest.Backup backup) {
             return Optional.of(backup.local() ? "backup --local" : "backup");
         } else if (request instanceof AdminRequest.Snapshot) {

@@ -2,6 +2,7 @@ package io.quorate.internal.apply;
 
 import io.quorate.internal.data.ClusterTime;
 import io.quorate.internal.data.LogTime;
+import io.quorate.internal.state.FailedTimers;
 import io.quorate.internal.state.Failures;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param version the version of the application that is in force
  * @param hasCommands true if the cluster has ever applied a command
  * @param failures the entries that were skipped so far
+ * @param failedTimers the timers that have failed, and are still in the state
  * @param exceptions the indexes at which the applied command differs from the log; see {@link AppliedCommands}
  */
 public record AppliedChunk(
@@ -23,4 +25,5 @@ public record AppliedChunk(
         int version,
         boolean hasCommands,
         Failures failures,
+        FailedTimers failedTimers,
         Map<Long, Optional<byte[]>> exceptions) {}

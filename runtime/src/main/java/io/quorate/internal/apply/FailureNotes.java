@@ -7,6 +7,7 @@ import io.quorate.internal.data.CommandFailure;
 import io.quorate.internal.data.SystemEntry.Verdict;
 import io.quorate.internal.request.ClusterClock;
 import io.quorate.internal.state.ApplyFailure;
+import io.quorate.internal.state.FailedTimers;
 import io.quorate.internal.state.Failures;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import java.util.function.Supplier;
  * in the health. Owned by the loop, but any thread may read the values for the metrics.
  */
 public final class FailureNotes implements Component {
-    /** The time for which the health names a timer, from the date at which it has fired. */
+    /** The time for which the health names a dropped timer, from the date at which it has fired. */
     private static final long TIMER_MILLIS = TimeUnit.HOURS.toMillis(1);
 
     /** Finds the verdicts on the entries from one index to another. */
@@ -42,6 +43,7 @@ public final class FailureNotes implements Component {
     private final long recovered;
 
     private volatile Failures failures = Failures.NONE;
+    private volatile FailedTimers kept = FailedTimers.NONE;
     private volatile int inForce = 1;
     private volatile Optional<FailedTimer> timer = Optional.empty();
     private volatile boolean hasCaughtUp;
@@ -61,7 +63,7 @@ public final class FailureNotes implements Component {
     }
 
     public void applied(AppliedChunk chunk) {
-        long added = chunk.failures().count() - failures.count();
+        long added = chunk.failures().keepsTimers() ? 0 : chunk.failures().count() - failures.count();
         long first = index + 1;
         index = applied.getAsLong();
         if (added > 1 && first <= index) { // The state keeps only the last failure.
@@ -72,6 +74,7 @@ public final class FailureNotes implements Component {
         }
         inForce = chunk.version();
         failures = chunk.failures();
+        kept = chunk.failedTimers();
     }
 
     /** A replay of an old failure must raise no alert. A new one counts whatever the local clock says. */
@@ -120,8 +123,21 @@ public final class FailureNotes implements Component {
         return hasCaughtUp() && failures.version() > inForce;
     }
 
-    /** True if the command of a timer has failed within the last hour. */
+    /** Returns the failed timers that are still in the state. */
+    public FailedTimers keptTimers() {
+        return kept;
+    }
+
+    /** True if a failed timer is in the state, or one was dropped at its failure within the last hour. */
     public boolean hasFailedTimer() {
+        return hasKeptTimer() || hasDroppedTimer();
+    }
+
+    private boolean hasKeptTimer() {
+        return kept.count() > 0 && hasCaughtUp();
+    }
+
+    private boolean hasDroppedTimer() {
         return timer.isPresent() && timer.get().untilNanos - clocks.nanos() > 0;
     }
 
@@ -136,9 +152,19 @@ public final class FailureNotes implements Component {
         }
         return Note.of(
                 "failures",
-                (migration.isEmpty() ? "" : migration + "; ")
-                        + "a timer has failed within the last hour, and does not fire again: "
-                        + timer.get().failure.text() + ". Correct its command, and set the timer again");
+                (migration.isEmpty() ? "" : migration + "; ") + (hasKeptTimer() ? ofKeptTimer() : ofDroppedTimer()));
+    }
+
+    private String ofKeptTimer() {
+        FailedTimers.One oldest = kept.oldest().get(0);
+        return "a timer has failed" + (kept.count() > 1 ? ", as have " + (kept.count() - 1) + " more" : "")
+                + ": timer " + oldest.number() + ", " + oldest.failure().text()
+                + ". It is tried again once all members have restarted. Roll out a correction, or use admin retry-timer or drop-timer";
+    }
+
+    private String ofDroppedTimer() {
+        return "a timer has failed within the last hour, and does not fire again: "
+                + timer.orElseThrow().failure.text() + ". Correct its command, and set the timer again";
     }
 
     /** Returns the notes for the status of a replica that may be degraded. */
@@ -150,6 +176,13 @@ public final class FailureNotes implements Component {
                 .ifPresent(last ->
                         notes.add("entries that have failed alone: " + failures.count() + ". The last command was "
                                 + last.text() + ". The log of a node that has tried it has the stack trace"));
+        if (kept.count() > kept.oldest().size()) {
+            notes.add(kept.count() + " timers have failed; these notes list the oldest "
+                    + kept.oldest().size());
+        }
+        kept.oldest()
+                .forEach(one -> notes.add("timer " + one.number() + " has failed: "
+                        + one.failure().text() + ". Its command is " + one.values()));
         return notes;
     }
 }

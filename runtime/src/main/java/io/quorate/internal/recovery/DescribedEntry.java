@@ -81,6 +81,8 @@ final class DescribedEntry {
             kind("session-settlement").put("session", session);
         } else if (SystemEntry.find(payload).isEmpty()) {
             kind("session-opening");
+        } else if (SystemEntry.find(payload).get() instanceof SystemEntry.FailedTimerOrder order) {
+            kind("timer-order").put("order", order.text());
         } else {
             kind(SystemEntry.kindOf(payload) == SystemEntry.CHECK ? "check" : "noop");
         }
@@ -102,6 +104,9 @@ final class DescribedEntry {
             kind("stamp");
         } else if (entry instanceof SystemEntry.Due due) {
             kind("timer").put("timer", due.number());
+            if (due.failedAt() > 0) {
+                put("retries", due.failedAt());
+            }
         } else if (entry instanceof SystemEntry.Switch next) {
             kind("switch").put("version", next.version());
         } else if (entry instanceof SystemEntry.Verdict verdict) {

@@ -30,6 +30,7 @@ final class TrustEntries {
     private final VerdictContext replica;
     private final LoggedVerdicts log;
     private final TrustedProcesses trust;
+    private final TimerRetries retries;
     private final boolean canUndo;
 
     private boolean isLoaded;
@@ -45,10 +46,11 @@ final class TrustEntries {
     private long quietFrom;
     private long now;
 
-    TrustEntries(VerdictContext replica, LoggedVerdicts log, TrustedProcesses trust) {
+    TrustEntries(VerdictContext replica, LoggedVerdicts log, TrustedProcesses trust, TimerRetries retries) {
         this.replica = replica;
         this.log = log;
         this.trust = trust;
+        this.retries = retries;
         this.canUndo = replica.application().canUndo();
         this.lastFailure = log.recoveredEnd(); // This process may have the correction for earlier failures.
     }
@@ -102,6 +104,14 @@ final class TrustEntries {
         return logged.isPresent() || !knowsState(epoch) ? logged : trust.inForce();
     }
 
+    /** True if no process may apply the next command without a verdict. */
+    boolean judgesNextCommand(EpochRun epoch) {
+        return !hasAppended
+                && atEndOfLog(epoch)
+                        .filter(last -> last.isMarker() && last.processes().isEmpty())
+                        .isPresent();
+    }
+
     private boolean knowsState(EpochRun epoch) {
         return isLoaded && replica.feeder().applied() >= epoch.compactedTo();
     }
@@ -131,8 +141,11 @@ final class TrustEntries {
     private Trust wanted(EpochRun epoch, Optional<Trust> last) {
         boolean isRecent =
                 now < quietFrom && last.filter(one -> one.processes().isEmpty()).isPresent();
-        boolean namesNobody =
-                !canUndo || trustsNobody() || isRecent || !throwers(epoch).isEmpty();
+        boolean namesNobody = !canUndo
+                || trustsNobody()
+                || isRecent
+                || retries.areDue()
+                || !throwers(epoch).isEmpty();
         return new Trust(rule(), namesNobody ? List.of() : usable());
     }
 

@@ -3,6 +3,7 @@ package io.quorate.internal.verdict;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.apply.ApplyPipeline;
+import io.quorate.internal.apply.DueTimers;
 import io.quorate.internal.apply.Feeder;
 import io.quorate.internal.apply.Rewind;
 import io.quorate.internal.apply.VersionSwitch;
@@ -30,6 +31,7 @@ public record VerdictContext(
         Feeder feeder,
         ApplyPipeline pipeline,
         Rewind rewind,
+        DueTimers timers,
         VersionSwitch versions,
         PeerReports peers,
         PeerReleases releases,

@@ -45,6 +45,8 @@
  *       entry, too ({@code LateVerdicts}), and hands over to one that has ({@code LaggingLeader}).
  *   <li>If nobody has seen an open entry, the leader may also let it fail for an operator ({@code OpenEntrySkips}), or refuse it because
  *       its caller's failures take too much time ({@code FailureShares}).
+ *   <li>A timer that fails stays in the state, unless the application has {@code failingAlone()}. The leader fires it again under a
+ *       verdict ({@code TimerRetries}).
  * </ol>
  *
  * <p>These invariants hold:

@@ -9,6 +9,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.Texts;
+import io.quorate.internal.data.SystemEntry.Due;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.lanes.LeaseContext;
 import io.quorate.internal.lanes.UrgentCommand;
@@ -18,6 +19,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,7 +76,8 @@ class LeaseUseTest {
     @Test
     void anExpiredLeaseIsNotInUse() {
         long timer = hold(10);
-        assertThat(state.timers().take(timer, state.timers().nextDue())).isPresent();
+        assertThat(state.timers().take(new Due(timer, 0), state.timers().nextDue(), Optional.empty()))
+                .isPresent();
         assertThat(areInUse()).isFalse();
     }
 

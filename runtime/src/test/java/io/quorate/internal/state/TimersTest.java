@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.internal.data.ClusterTime;
+import io.quorate.internal.data.SystemEntry.Due;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.support.Randomness;
 import java.io.ByteArrayInputStream;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -38,6 +40,10 @@ class TimersTest {
         return timers.due(now, max).upTo(now.calendar());
     }
 
+    private static Optional<byte[]> take(Timers timers, long number, ClusterTime now) {
+        return timers.take(new Due(number, 0), now, Optional.empty());
+    }
+
     @Test
     void aBatchKnowsTheFirstDateThatItLeavesOut() {
         long first = timers.at(100, new byte[1]);
@@ -53,9 +59,9 @@ class TimersTest {
     @Test
     void aTimerFiresOnceAndNeverEarly() {
         long timer = after(100);
-        assertThat(timers.take(timer, at(99, 9_999))).isEmpty();
-        assertThat(timers.take(timer, at(100, 0))).contains(COMMAND);
-        assertThat(timers.take(timer, at(200, 0))).isEmpty();
+        assertThat(take(timers, timer, at(99, 9_999))).isEmpty();
+        assertThat(take(timers, timer, at(100, 0))).contains(COMMAND);
+        assertThat(take(timers, timer, at(200, 0))).isEmpty();
     }
 
     @Test
@@ -76,7 +82,7 @@ class TimersTest {
         timers.cancel(timer);
         timers.cancel(timer);
         timers.cancel(99);
-        assertThat(timers.take(timer, at(0, 100))).isEmpty();
+        assertThat(take(timers, timer, at(0, 100))).isEmpty();
         assertThat(timers.nextDue()).isEqualTo(ClusterTime.NEVER);
     }
 
@@ -115,7 +121,7 @@ class TimersTest {
         restored.at(1, COMMAND);
         restored.become(Timers.Kept.read(new ByteArrayInputStream(snapshot.toByteArray())));
         assertThat(due(restored, at(1_000, 1_000), 10)).containsExactly(timer);
-        assertThat(restored.take(timer, at(1_000, 1_000))).contains(COMMAND);
+        assertThat(take(restored, timer, at(1_000, 1_000))).contains(COMMAND);
         assertThat(restored.at(1, COMMAND)).isEqualTo(timer + 1);
     }
 
@@ -153,7 +159,7 @@ class TimersTest {
             }
             for (long due : due(timers, time, 3)) {
                 assertThat(model.remove(due)).isLessThanOrEqualTo(now);
-                assertThat(timers.take(due, time)).isPresent();
+                assertThat(take(timers, due, time)).isPresent();
             }
             assertThat(timers.count()).isEqualTo(model.size());
         }
@@ -164,7 +170,7 @@ class TimersTest {
     void aRemovedTimerReleasesItsCommand() {
         after(1_000); // Keeps the cancelled timer from the head of the queue.
         List<WeakReference<byte[]>> commands = List.of(unshared(10), unshared(2_000));
-        assertThat(timers.take(2, at(10, 0)).map(command -> command.length)).contains(COMMAND.length);
+        assertThat(take(timers, 2, at(10, 0)).map(command -> command.length)).contains(COMMAND.length);
         timers.cancel(3);
         System.gc();
         assertThat(commands).allMatch(command -> command.refersTo(null));

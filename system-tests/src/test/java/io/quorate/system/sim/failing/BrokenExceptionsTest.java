@@ -3,7 +3,6 @@ package io.quorate.system.sim.failing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import io.quorate.Quorate;
 import io.quorate.api.Command;
 import io.quorate.api.CommandFailedException;
@@ -110,10 +109,9 @@ class BrokenExceptionsTest {
         return new ShopCluster(SimSetup.of(Quorate.with().protocol("raft"), 1), machine);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void eachFailsAlone(boolean trustsNobody) {
-        ShopCluster cluster = start(trustsNobody ? PLAIN.failingAlone() : PLAIN);
+    @Test
+    void eachFailsAlone() {
+        ShopCluster cluster = start(PLAIN.failingAlone());
         cluster.untilAllServe();
         for (Kind kind : Kind.values()) {
             Throwable failure = cluster.done(cluster.replica("n1").propose(new Throw(kind)))
@@ -128,8 +126,8 @@ class BrokenExceptionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void withoutUndoItDegradesAndHaltsNobody(Kind kind) {
-        ShopCluster cluster = start(Shop.withoutUndo(false).command(9, Throw.class).value(10, Kind.class));
+    void withoutFailingAloneItDegradesAndHaltsNobody(Kind kind) {
+        ShopCluster cluster = start(PLAIN);
         cluster.untilAllServe();
         cluster.done(cluster.replica("n1").propose(new Throw(kind)));
         cluster.until("the failure", () -> cluster.is("n2", State.DEGRADED));

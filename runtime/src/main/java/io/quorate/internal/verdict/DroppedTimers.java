@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Keeps the last commands of timers that have thrown on this node, for {@code admin status}. An operator needs their values to
+ * Keeps the last commands of timers that have thrown on this node and do not stay in the state, for {@code admin status}. An operator needs their values to
  * redo the work, but the log has only a timer's number, and the log output has no values. Owned by the loop.
  */
-final class FailedTimers {
+final class DroppedTimers {
     private static final int MAX = 20;
 
     private final TreeMap<Long, String> commands = new TreeMap<>();
