@@ -10,6 +10,9 @@ import java.util.ArrayList;
 
 /** Bills each hour once, including the hours of an outage. */
 final class Billing {
+    /** Stands for a release with a bug. The simulated nodes run on the test's thread. */
+    static final ThreadLocal<Instant> BROKEN_HOUR = new ThreadLocal<>();
+
     final ArrayList<Instant> billed = new ArrayList<>();
 
     /** Stands for the work of the job. */
@@ -17,6 +20,9 @@ final class Billing {
         @Override
         public Void apply(Billing state, Context context) {
             state.billed.add(hour);
+            if (hour.equals(BROKEN_HOUR.get())) {
+                throw new IllegalStateException("cannot bill " + hour);
+            }
             return null;
         }
     }
@@ -45,7 +51,6 @@ final class Billing {
     }
 
     static final StateMachine<Billing> MACHINE = StateMachine.of(Billing::new)
-            .failingAlone()
             .migration((state, context) -> context.after(Duration.ZERO, new Start()))
             .command(1, Start.class)
             .command(2, Tick.class)

@@ -38,6 +38,23 @@ class BillingTest {
         assertThat(billedHours(cluster, start)).containsExactly(0L, 1L, 2L, 2L);
     }
 
+    @Test
+    void aBillThatThrowsStopsNoLaterOneAndRunsOnceAfterTheCorrection() {
+        var cluster = TestCluster.of(1, Billing.MACHINE).expectingExceptions();
+        Instant start = cluster.date().truncatedTo(ChronoUnit.HOURS);
+        Billing.BROKEN_HOUR.set(start.plus(Duration.ofHours(1)));
+        try {
+            cluster.advance(Duration.ofHours(2));
+        } finally {
+            Billing.BROKEN_HOUR.remove();
+        }
+        assertThat(billedHours(cluster, start)).containsExactly(2L);
+
+        cluster.restart("n1");
+        cluster.advance(Duration.ofHours(1));
+        assertThat(billedHours(cluster, start)).containsExactly(2L, 1L, 3L);
+    }
+
     private static List<Long> billedHours(TestCluster<Billing> cluster, Instant start) {
         return cluster.replica("n1")
                 .read(state -> state.billed.stream()
@@ -57,7 +74,6 @@ class BillingTest {
         cluster.restart(
                 "n1",
                 without.version(2)
-                        .failingAlone()
                         .migration((state, context) -> context.after(Duration.ZERO, new Billing.Start()))
                         .command(1, Billing.Start.class)
                         .command(2, Billing.Tick.class)

@@ -14,10 +14,17 @@ final class Holds {
     record Hold(long id, long cents, Instant due) implements Command<Sql, Void> {
         @Override
         public Void apply(Sql db, Context context) {
-            db.update("insert or replace into hold values(?, ?, ?)", id, cents, due);
+            cancelRelease(db, context, id);
+            db.update("insert or replace into hold values(?, ?, ?, null)", id, cents, due);
             setTimer(db, context);
             return null;
         }
+    }
+
+    /** A row's timer stays after a failure, until it is cancelled. */
+    private static void cancelRelease(Sql db, Context context, long id) {
+        db.optional(Long.class, "select timer from hold where id = ? and timer is not null", id)
+                .ifPresent(context::cancel);
     }
 
     private static void setTimer(Sql db, Context context) {
@@ -32,20 +39,21 @@ final class Holds {
             Instant retry = context.date().plus(Duration.ofHours(1));
             String dueRows = "select id from hold where due <= ? order by due, id limit 1000";
             for (long id : db.list(Long.class, dueRows, context.date())) {
-                db.update("update hold set due = ? where id = ?", retry, id);
-                context.after(Duration.ZERO, new Release(id, retry));
+                cancelRelease(db, context, id);
+                long timer = context.after(Duration.ZERO, new Release(id));
+                db.update("update hold set due = ?, timer = ? where id = ?", retry, timer, id);
             }
             setTimer(db, context);
             return null;
         }
     }
 
-    /** Does the work for one row, unless a client has changed its deadline meanwhile. */
-    record Release(long id, Instant retry) implements Command<Sql, Void> {
+    /** Does the work for one row. */
+    record Release(long id) implements Command<Sql, Void> {
         @Override
         public Void apply(Sql db, Context context) {
-            db.update("insert into released select id, cents from hold where id = ? and due = ?", id, retry);
-            db.update("delete from hold where id = ? and due = ?", id, retry);
+            db.update("insert into released select id, cents from hold where id = ?", id);
+            db.update("delete from hold where id = ?", id);
             return null;
         }
     }
@@ -59,9 +67,9 @@ final class Holds {
     }
 
     static final StateMachine<Sql> MACHINE = StateMachine.stored(SqliteStore::open)
-            .failingAlone()
             .migration((db, context) -> {
-                db.update("create table hold(id integer primary key, cents integer not null, due text not null)");
+                db.update(
+                        "create table hold(id integer primary key, cents integer not null, due text not null, timer integer)");
                 db.update("create index by_due on hold(due)");
                 db.update("create table timer(number integer primary key)");
                 db.update("create table released(id integer not null, cents integer not null check (cents > 0))");

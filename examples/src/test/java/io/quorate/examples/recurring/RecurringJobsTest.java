@@ -3,6 +3,7 @@ package io.quorate.examples.recurring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Command;
+import io.quorate.api.Metric;
 import io.quorate.store.sqlite.Sql;
 import io.quorate.testkit.StateMachineCheck;
 import io.quorate.testkit.TestCluster;
@@ -40,7 +41,7 @@ class RecurringJobsTest {
 
     @Test
     void aBadRowDelaysNoOtherOneAndIsTriedAgain() {
-        var cluster = TestCluster.of(1, Holds.MACHINE);
+        var cluster = TestCluster.of(1, Holds.MACHINE).expectingExceptions();
         propose(cluster, new Holds.Hold(1, 0, cluster.date().plusSeconds(1)));
         propose(cluster, new Holds.Hold(2, 50, cluster.date().plusSeconds(1)));
         propose(cluster, new Holds.Hold(3, 50, cluster.date().plusSeconds(3)));
@@ -52,6 +53,22 @@ class RecurringJobsTest {
 
         assertThat(list(cluster, Long.class, "select id from released")).containsExactly(2L, 3L, 1L);
         assertThat(list(cluster, Long.class, "select id from hold")).isEmpty();
+    }
+
+    @Test
+    void aBadRowKeepsOneFailedTimerWhichAReplacementCancels() {
+        var cluster = TestCluster.of(1, Holds.MACHINE).expectingExceptions();
+        propose(cluster, new Holds.Hold(1, 0, cluster.date().plusSeconds(1)));
+        cluster.advance(Duration.ofMinutes(150));
+        assertThat(cluster.replica("n1").metrics().value(Metric.COMMANDS_THROWN))
+                .isEqualTo(3);
+        assertThat(cluster.replica("n1").metrics().value(Metric.TIMERS_PENDING)).isEqualTo(2);
+
+        propose(cluster, new Holds.Hold(1, 50, cluster.date().plus(Duration.ofDays(1))));
+        cluster.restart("n1");
+        cluster.advance(Duration.ofHours(2));
+        assertThat(list(cluster, Long.class, "select id from released")).isEmpty();
+        assertThat(cluster.replica("n1").metrics().value(Metric.TIMER_FAILED)).isZero();
     }
 
     @Test
