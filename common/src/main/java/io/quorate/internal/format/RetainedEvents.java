@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -46,6 +47,11 @@ public final class RetainedEvents {
     long newest;
     /** The position that precedes the next event: the newest one, or the end of a gap. */
     long floor;
+
+    private Optional<Checkpoint> checkpoint = Optional.empty();
+
+    /** The feed at an earlier index. Each ring remembers its own pages. */
+    private record Checkpoint(Map<String, EventRing> rings, Map<Long, Long> gaps, long newest, long floor) {}
 
     /** A page with the position of its first event, or the head with an empty path. It never changes, so any thread may encode it. */
     public record Section(String path, long position, Supplier<byte[]> content) {
@@ -180,6 +186,32 @@ public final class RetainedEvents {
         }
     }
 
+    /** Remembers the present events without copying them. Their pages stay in the heap until this checkpoint is replaced or forgotten. */
+    public void setCheckpoint() {
+        rings.values().forEach(EventRing::setCheckpoint);
+        checkpoint = Optional.of(new Checkpoint(Map.copyOf(rings), new TreeMap<>(gaps), newest, floor));
+    }
+
+    public void forgetCheckpoint() {
+        rings.values().forEach(EventRing::forgetCheckpoint);
+        checkpoint = Optional.empty();
+    }
+
+    /** Fills an empty feed with the events of the checkpoint, and forgets it. Returns false if there is none. */
+    public boolean restoreCheckpoint() {
+        if (checkpoint.isEmpty()) {
+            return false;
+        }
+        Checkpoint then = checkpoint.get();
+        then.rings.forEach((path, ring) -> rings.put(path, ring.atCheckpoint()));
+        gaps.putAll(then.gaps);
+        newest = then.newest;
+        floor = then.floor;
+        forgetCheckpoint();
+        return true;
+    }
+
+    /** Empties the feed, but keeps the checkpoint. */
     void clear() {
         rings.clear();
         gaps.clear();

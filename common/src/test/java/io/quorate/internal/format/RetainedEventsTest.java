@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class RetainedEventsTest {
@@ -70,6 +71,42 @@ class RetainedEventsTest {
                     .isNegative();
         }
         assertThat(steady.rings.get("20").dropped).isPositive();
+    }
+
+    @Test
+    void aCheckpointEqualsALoadForAllConsumersAndChangesNoView() throws IOException {
+        RetainedEvents events = new RetainedEvents();
+        for (int round = 0; round < 100; round++) {
+            byte[] committed = bytes(events.freeze());
+            events.setCheckpoint();
+            emit(events, random.nextLong(), round % 10 * round % 60);
+            List<Long> undone = lastPositions(events, events.newest);
+            Frozen view = events.freeze();
+            byte[] viewed = bytes(view);
+            long newestUndone = events.newest;
+
+            events.clear();
+            assertThat(events.restoreCheckpoint()).isTrue();
+            RetainedEvents loaded = load(committed);
+            assertThat(Arrays.mismatch(bytes(events.freeze()), committed)).isNegative();
+            assertThat(lastPositions(events, newestUndone))
+                    .as("a consumer had searched %s", undone)
+                    .isEqualTo(lastPositions(loaded, newestUndone));
+
+            long seed = random.nextLong();
+            byte[] next = bytes(emit(events, seed, 3).freeze());
+            assertThat(Arrays.mismatch(next, bytes(emit(loaded, seed, 3).freeze())))
+                    .isNegative();
+            assertThat(Arrays.mismatch(bytes(view), viewed)).isNegative();
+        }
+        assertThat(events.rings.get("20").dropped).isPositive();
+        assertThat(events.restoreCheckpoint()).isFalse();
+    }
+
+    /** Searches as a consumer does, which leaves a bookmark in each page that it visits. */
+    private static List<Long> lastPositions(RetainedEvents events, long upTo) {
+        return new TreeMap<>(events.rings)
+                .values().stream().map(ring -> ring.lastUpTo(upTo)).toList();
     }
 
     @Test

@@ -203,7 +203,7 @@ public final class Committer {
         return positions.isInPieces();
     }
 
-    /** Returns the size of the sessions, timers and parts in the last commit. Any thread may call this. */
+    /** Returns the size of the sessions, timers and parts in the last commit, and of the events if the store has no pieces. Any thread may call this. */
     public long positionBytes() {
         return positions.bytes();
     }

@@ -110,6 +110,9 @@ final class EventSlots {
     /** Fills an empty feed from a number of slots. */
     void load(PositionPieces pieces, long slots) throws IOException {
         forget();
+        if (slots == 0) {
+            return;
+        }
         NavigableMap<Key, ByteBuffer> fragments = new TreeMap<>(Key.ORDER);
         for (; count < slots; count++) {
             ByteBuffer piece = pieces.get(FIRST + count);

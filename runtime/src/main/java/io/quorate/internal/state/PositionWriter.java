@@ -14,7 +14,10 @@ import java.util.Optional;
 /**
  * Gives a position its form, and reads it again. A small one is one array. A large one is written into pieces, and then
  * each commit adds only its changes, until those are as large as the rest. So over time, a commit costs about twice its
- * changes, and no copy of the position is in the heap. Events have their own {@linkplain EventSlots slots}. Runs on the applier's lane.
+ * changes, and no copy of the position is in the heap. Runs on the applier's lane.
+ *
+ * <p>Events have their own {@linkplain EventSlots slots}. The feed has a checkpoint at the last commit for as long as the slots are
+ * untouched, so a rollback reads none of them.
  */
 final class PositionWriter {
     /** The room that a store needs for a piece, apart from its bytes. */
@@ -28,7 +31,6 @@ final class PositionWriter {
     private final RetainedEvents feed;
     private final EventSlots slots;
     private volatile Form form = Form.array(0);
-    private volatile long bytesInSlots;
 
     /**
      * The form of a position.
@@ -79,15 +81,19 @@ final class PositionWriter {
 
     private void adopt(Form next) {
         form = next;
-        bytesInSlots = next.range.isPresent() ? feed.bytes() : 0;
         state.changes.restart(next.range.isPresent());
+        if (next.range.isPresent()) {
+            feed.setCheckpoint();
+        } else {
+            feed.forgetCheckpoint();
+        }
     }
 
     /** Gives the applier the state of a complete position. */
     void resume(StorePosition position, Mark mark) {
-        adopt(Form.array(0));
-        slots.forget();
+        state.changes.restart(false);
         if (position.range().isEmpty()) {
+            adopt(Form.array(0));
             state.resume(mark, new SnapshotInput(position.body(), position::body), () -> {});
             return;
         }
@@ -100,7 +106,7 @@ final class PositionWriter {
             while (changes.hasMore()) {
                 state.changes.repeat(changes);
             }
-            if (range.slots() > 0) {
+            if (!feed.restoreCheckpoint()) {
                 slots.load(pieces.orElseThrow(), range.slots());
             }
         });
@@ -125,6 +131,7 @@ final class PositionWriter {
         if (form.changedBytes + BYTES_PER_PIECE * (range.end() - range.changes()) > form.bytes) {
             return prepareWhole(cluster, mark);
         }
+        feed.forgetCheckpoint(); // If this commit is dropped, only a load brings the slots up to date.
         PositionPieces.Output out = new PositionPieces.Output(pieces, range.end(), pieceBytes, 0);
         state.changes.write(out);
         out.endPiece();
@@ -137,6 +144,7 @@ final class PositionWriter {
         if (form.range.isEmpty()) {
             slots.forget(); // The last commit has no slots, and a rollback may have removed those of a later attempt.
         }
+        feed.forgetCheckpoint();
         SnapshotPreface preface = state.preface(mark);
         long maxKept = needsSlots() ? 0 : pieceBytes;
         PositionPieces.Output out = new PositionPieces.Output(pieces, form.end(), pieceBytes, maxKept);
@@ -170,10 +178,10 @@ final class PositionWriter {
         return bytes.toByteArray();
     }
 
-    /** Returns the bytes that {@link #resume} would read. Any thread may call this. */
+    /** Returns the bytes that {@link #resume} reads after a rollback, unless the last commit was postponed. Any thread may call this. */
     long bytes() {
         Form now = form;
-        return now.bytes + now.changedBytes + bytesInSlots;
+        return now.bytes + now.changedBytes;
     }
 
     long emittedBytes() {

@@ -57,6 +57,18 @@ class EventSlotsTest {
         return node;
     }
 
+    private static Command<?, ?> anyCommand(Random random) {
+        return random.nextInt(5) == 0
+                ? new Schedule(random.nextInt(100))
+                : new Emit(random.nextInt(1 << random.nextInt(20)));
+    }
+
+    private static void undo(StoredNode node) {
+        node.applier.beginReplay();
+        assertThat(node.committer.rollBack()).hasValue(node.committer.committed());
+        node.applier.endReplay();
+    }
+
     private long storedBytes() {
         return store.committed.values().stream()
                 .mapToLong(piece -> piece.length)
@@ -72,9 +84,7 @@ class EventSlotsTest {
         StoredNode node = start();
         for (int commit = 0; commit < 60; commit++) {
             for (int i = random.nextInt(8); i >= 0; i--) {
-                Command<?, ?> command = random.nextInt(5) == 0
-                        ? new Schedule(random.nextInt(100))
-                        : new Emit(random.nextInt(1 << random.nextInt(20)));
+                Command<?, ?> command = anyCommand(random);
                 model.apply(command);
                 node.apply(command);
             }
@@ -89,6 +99,76 @@ class EventSlotsTest {
             }
         }
         assertThat(model.application.feed().retained().bytes()).isGreaterThan(RETAINED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 10, 500})
+    void anUndoReadsNoSlotHoweverManyPagesWereEvicted(int undoneEvents) throws IOException {
+        StoredNode node = withFullRetention();
+        ByteBuffer loaded = ByteBuffer.wrap(start().state());
+        assertThat(store.slotsRead).as("by a start").isGreaterThan(60);
+        for (int undo = 0; undo < 2; undo++) {
+            for (int i = 0; i < undoneEvents; i++) {
+                node.apply(new Emit(5_000));
+            }
+            store.slotsRead = 0;
+            undo(node);
+            assertThat(store.slotsRead).isZero();
+            assertThat(ByteBuffer.wrap(node.state())).isEqualTo(loaded);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void eventsCountForTheSizeOfARollbackOnlyWithoutPieces(boolean offersPieces) throws IOException {
+        store.offersPieces = offersPieces;
+        assertThat(withFullRetention().committer.positionBytes() > RETAINED).isEqualTo(!offersPieces);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUndoAndTheNextCommitEqualAStartEvenAfterAPostponedCommit(boolean offersPieces) throws IOException {
+        store.offersPieces = offersPieces;
+        Random random = new Random(Long.getLong("quorate.seed", 1));
+        StoredNode node = start().apply(new Schedule(8_000));
+        assertThat(node.committer.commit()).isTrue();
+        for (int round = 0; round < 60; round++) {
+            for (int i = random.nextInt(8); i >= 0; i--) {
+                node.apply(anyCommand(random));
+            }
+            int choice = random.nextInt(4);
+            store.putsUntilShortHeap = choice == 0 ? random.nextInt(4) : -1;
+            boolean isCommitted = choice < 3 && node.committer.commit();
+            store.putsUntilShortHeap = -1;
+            if (!isCommitted) {
+                undo(node);
+            }
+            assertThat(ByteBuffer.wrap(node.state())).as("round %d", round).isEqualTo(ByteBuffer.wrap(start().state()));
+        }
+        assertThat(node.application.feed().retained().bytes()).isGreaterThan(RETAINED);
+    }
+
+    /** The heap can run out after the slots are filled, and the rollback then returns them to the last commit. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUndoForgetsTheSlotsOfADroppedCommit(boolean isWhole) throws IOException {
+        StoredNode node = start().apply(new Schedule(100)).apply(new Emit(5_000));
+        PositionWriter writer = new PositionWriter(node.applier.state(), node.application, store, PIECE);
+        Mark first = new Mark(2, StoredNode.ROUND);
+        Mark second = new Mark(3, StoredNode.ROUND);
+        writer.prepare(1, first).commit();
+        node.apply(new Emit(20_000));
+        if (isWhole) {
+            writer.prepareWhole(1, second);
+        } else {
+            writer.prepare(1, second);
+        }
+
+        store.rollback();
+        writer.resume(StorePosition.of(store).orElseThrow(), first);
+        node.apply(new Emit(10));
+        writer.prepare(1, second).commit();
+        assertThat(start().state()).isEqualTo(node.state());
     }
 
     @Test
@@ -114,7 +194,6 @@ class EventSlotsTest {
         }
         assertThat(storedBytes()).isBetween((long) RETAINED, RETAINED * 21L / 20);
         assertThat(store.committed).hasSizeLessThan(80);
-        assertThat(node.committer.positionBytes()).isGreaterThan(RETAINED);
         assertThat(node.committer.emittedBytes()).as("since the start").isBetween(1_900_000L, 2_100_000L);
     }
 

@@ -15,6 +15,7 @@ public final class PositionStore implements Store<Object>, Store.Pieces {
     public boolean offersPieces = true;
 
     long writtenBytes;
+    int slotsRead;
     int largestArray;
     /** The number of pieces that fit before one fails for lack of heap. */
     int putsUntilShortHeap = -1;
@@ -44,6 +45,12 @@ public final class PositionStore implements Store<Object>, Store.Pieces {
         committed = new TreeMap<>(open);
     }
 
+    @Override
+    public boolean rollback() {
+        reopened();
+        return true;
+    }
+
     private void count(byte[] bytes) {
         writtenBytes += bytes.length;
         largestArray = Math.max(largestArray, bytes.length);
@@ -56,6 +63,7 @@ public final class PositionStore implements Store<Object>, Store.Pieces {
 
     @Override
     public Optional<byte[]> get(long number) {
+        slotsRead += number >= EventSlots.FIRST ? 1 : 0;
         return Optional.ofNullable(open.get(number));
     }
 
