@@ -19,33 +19,49 @@ import java.util.Set;
 final class Bytecode {
     private static final Set<String> WRITES = Set.of("Insert", "IdxInsert", "Delete", "IdxDelete", "Clear");
 
-    /** A trigger has instructions of its own, and a counted violation of a foreign key shows only at the end. */
-    private static final Set<String> FAIL_LATE = Set.of("Program", "FkCounter");
-
     /** Like the writes, these fail only if the database does, and go on with the next instruction. */
     private static final Set<String> HARMLESS = Set.of(
             "Affinity",
             "Close",
             "Column",
             "Copy",
+            "DeferredSeek",
             "FinishSeek",
+            "FkCounter",
+            "IdxRowid",
             "IntCopy",
             "Integer",
             "Noop",
             "Null",
+            "OpenRead",
             "RealAffinity",
             "Rowid",
             "SCopy");
 
     /** These may also go on at their second operand. */
-    private static final Set<String> BRANCHES = Set.of("IsNull", "NotExists", "NotNull");
+    private static final Set<String> BRANCHES =
+            Set.of("FkIfZero", "IdxGT", "IsNull", "Next", "NotExists", "NotNull", "RowSetRead");
+
+    /** Stores an {@code AUTOINCREMENT} counter that has grown. Unlike other records, this one cannot be too big. */
+    private static final List<String> SAVES_COUNTER =
+            List.of("Le", "OpenWrite", "NotNull", "NewRowid", "MakeRecord", "Insert", "Close");
 
     private final String sql;
 
     /** Null until it is asked for. */
     private Boolean mayFailHalfway;
 
-    private record Instruction(String name, long first, long second) {}
+    private record Instruction(String name, long first, long second) {
+        /** A trigger has instructions of its own, and a counted violation of a foreign key shows only at the end. */
+        boolean mayFailLate() {
+            return name.equals("Program") || (name.equals("FkCounter") && second > 0);
+        }
+
+        /** Without a target, {@code MustBeInt} fails instead. */
+        boolean isBranch() {
+            return BRANCHES.contains(name) || (name.equals("MustBeInt") && second != 0);
+        }
+    }
 
     /**
      * The root pages of the tables and indexes that the statement, its triggers or foreign keys write.
@@ -105,7 +121,7 @@ final class Bytecode {
     private static boolean mayFailAfterWrite(List<Instruction> program) {
         Deque<Integer> open = new ArrayDeque<>();
         for (int address = 0; address < program.size(); address++) {
-            if (FAIL_LATE.contains(program.get(address).name)) {
+            if (program.get(address).mayFailLate()) {
                 return true;
             }
             if (WRITES.contains(program.get(address).name)) {
@@ -121,7 +137,7 @@ final class Bytecode {
             int address = open.remove();
             if (!seen.get(address)) {
                 seen.set(address);
-                if (!addSuccessors(program.get(address), address, open)) {
+                if (!addSuccessors(program, address, open)) {
                     return true;
                 }
             }
@@ -130,18 +146,28 @@ final class Bytecode {
     }
 
     /** Returns false if the instruction may fail. */
-    private static boolean addSuccessors(Instruction instruction, int address, Deque<Integer> open) {
+    private static boolean addSuccessors(List<Instruction> program, int address, Deque<Integer> open) {
+        Instruction instruction = program.get(address);
         String name = instruction.name;
         if (WRITES.contains(name) || HARMLESS.contains(name)) {
             open.add(address + 1);
-        } else if (BRANCHES.contains(name)) {
+        } else if (instruction.isBranch()) {
             open.add(address + 1);
             open.add((int) instruction.second);
-        } else if (name.equals("Goto")) {
+        } else if (name.equals("Goto") || savesCounter(program, address)) {
             open.add((int) instruction.second);
         } else {
             return name.equals("Halt") && instruction.first == 0;
         }
         return true;
+    }
+
+    private static boolean savesCounter(List<Instruction> program, int address) {
+        int end = address + SAVES_COUNTER.size();
+        return program.get(address).second == end
+                && program.subList(address, end).stream()
+                        .map(Instruction::name)
+                        .toList()
+                        .equals(SAVES_COUNTER);
     }
 }

@@ -11,8 +11,8 @@ final class ExactValues {
     private ExactValues() {}
 
     /** Checks a statement, and its values from {@link Forms#bindable}. */
-    static void require(String sql, Object[] bound) {
-        if (hasHalfPair(sql)) {
+    static void require(SqlText statement, Object[] bound) {
+        if (statement.hasHalfPair()) {
             throw new IllegalArgumentException("the statement" + HALF_PAIR);
         }
         for (int i = 0; i < bound.length; i++) {
@@ -25,8 +25,8 @@ final class ExactValues {
         }
     }
 
-    /** Runs for each statement, so it allocates nothing. */
-    private static boolean hasHalfPair(String text) {
+    /** Runs for each text value, so it allocates nothing. */
+    static boolean hasHalfPair(String text) {
         for (int i = 0; i < text.length(); ) {
             int point = text.codePointAt(i);
             if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {

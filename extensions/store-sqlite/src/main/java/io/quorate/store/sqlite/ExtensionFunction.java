@@ -8,7 +8,7 @@ import org.sqlite.core.Codes;
 
 /**
  * Replaces a function that belongs to virtual tables, but also answers without them. Logs may contain its calls, so it is
- * refused only while commands fail alone.
+ * refused only if {@link Transaction#mayRefuse} allows that.
  */
 final class ExtensionFunction extends ByteFunction {
     static final Set<String> NAMES = Set.of("fts5_locale", "rtreecheck");
@@ -21,17 +21,17 @@ final class ExtensionFunction extends ByteFunction {
 
     private final String name;
     private final Database database;
-    private final BooleanSupplier isFailingAlone;
+    private final BooleanSupplier mayRefuse;
 
-    ExtensionFunction(String name, Database database, BooleanSupplier isFailingAlone) {
+    ExtensionFunction(String name, Database database, BooleanSupplier mayRefuse) {
         this.name = name;
         this.database = database;
-        this.isFailingAlone = isFailingAlone;
+        this.mayRefuse = mayRefuse;
     }
 
     @Override
     protected void xFunc() throws SQLException {
-        if (isFailingAlone.getAsBoolean() || !(name.equals("rtreecheck") ? checkTree() : addLocale())) {
+        if (mayRefuse.getAsBoolean() || !(name.equals("rtreecheck") ? checkTree() : addLocale())) {
             error(Functions.refusal(name));
         }
     }

@@ -57,20 +57,19 @@ final class Functions implements AutoCloseable {
         install(database, () -> true);
     }
 
-    /** Installs functions, some of which refuse more while commands fail alone. */
-    void install(Database database, BooleanSupplier isFailingAlone) throws SQLException {
+    /** Installs functions, some of which refuse more if {@link Transaction#mayRefuse} allows that. */
+    void install(Database database, BooleanSupplier mayRefuse) throws SQLException {
         LongPatterns.refuseIn(database);
         for (Signature function : unsafeFunctions()) {
             String name = function.name;
             int arguments = function.arguments;
             if (TextFunction.NAMES.contains(name)) {
-                Function.create(
-                        database.connection(), name, new TextFunction(name, isFailingAlone), arguments, ALSO_UTF8);
+                Function.create(database.connection(), name, new TextFunction(name, mayRefuse), arguments, ALSO_UTF8);
             } else if (ExtensionFunction.NAMES.contains(name)) {
                 Function.create(
                         database.connection(),
                         name,
-                        new ExtensionFunction(name, database, isFailingAlone),
+                        new ExtensionFunction(name, database, mayRefuse),
                         arguments,
                         ALSO_UTF8);
             } else if (REFUSED_BY_ADVICE.values().stream().noneMatch(names -> names.contains(name))) {

@@ -11,7 +11,6 @@ final class ReportView implements Store.View<Sql> {
     private static final Duration NO_LIMIT = Duration.ofNanos(Long.MAX_VALUE);
 
     private final Database database;
-    private final boolean mayRefuse;
     private final Consumer<ReportView> onClose;
 
     /** Both are null until the thread of the report needs them. */
@@ -20,10 +19,9 @@ final class ReportView implements Store.View<Sql> {
     private Transaction transaction;
     private boolean isClosed;
 
-    /** Takes over a connection from {@link Database#atLastCommit}. For {@code mayRefuse}, see {@link Transaction#mayRefuse}. */
-    ReportView(Database database, boolean mayRefuse, Consumer<ReportView> onClose) {
+    /** Takes over a connection from {@link Database#atLastCommit}. */
+    ReportView(Database database, Consumer<ReportView> onClose) {
         this.database = database;
-        this.mayRefuse = mayRefuse;
         this.onClose = onClose;
     }
 
@@ -35,7 +33,7 @@ final class ReportView implements Store.View<Sql> {
         try {
             if (functions == null) {
                 functions = new Functions();
-                functions.install(database, () -> mayRefuse);
+                functions.install(database, () -> false);
                 transaction = new Transaction(database, NO_LIMIT);
             }
             return new Sql(transaction, true);

@@ -8,7 +8,7 @@ final class Savepoint {
     private final Prepared begin;
     private final Prepared release;
 
-    /** The statements are closed with the database. */
+    /** The statements are closed with the database. They have neither values nor rows, so one step runs them anew. */
     Savepoint(Database database) throws SQLException {
         this.database = database;
         begin = database.prepare("savepoint statement");
@@ -17,15 +17,15 @@ final class Savepoint {
 
     /** Runs a statement. After an exception, call {@link #undo} or roll the transaction back. */
     <T> T run(LongPatterns.Statement<T> statement) throws SQLException {
-        begin.start();
+        begin.next();
         T result = LongPatterns.run(database, statement, this::dropChanges);
-        release.start();
+        release.next();
         return result;
     }
 
     void undo() throws SQLException {
         dropChanges();
-        release.start();
+        release.next();
     }
 
     private Object dropChanges() throws SQLException {

@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
  * @param changesRows whether it is an {@code INSERT}, {@code UPDATE} or {@code DELETE}
  * @param changesSchema whether it is a {@code CREATE}, {@code ALTER} or {@code DROP}
  * @param readsSchema whether it names {@code sqlite_schema}
+ * @param hasHalfPair whether it contains half of a surrogate pair; see {@link ExactValues}
  */
-record SqlText(boolean changesRows, boolean changesSchema, boolean readsSchema) {
+record SqlText(boolean changesRows, boolean changesSchema, boolean readsSchema, boolean hasHalfPair) {
     /** Splits as SQLite does. Group 1 is a token; all else is space or a comment. A doubled quote begins a new token. */
     static final Pattern TOKEN = Pattern.compile(
             "[\\s\\x{FEFF}]++|--[^\\n]*+|/\\*.*?(?:\\*/|\\z)"
@@ -69,7 +70,8 @@ record SqlText(boolean changesRows, boolean changesSchema, boolean readsSchema) 
         return new SqlText(
                 !changesSchema && !Collections.disjoint(WRITING_WORDS, tokens),
                 changesSchema,
-                tokens.stream().map(SqlText::unquoted).anyMatch(SCHEMA_TABLES::contains));
+                tokens.stream().map(SqlText::unquoted).anyMatch(SCHEMA_TABLES::contains),
+                ExactValues.hasHalfPair(sql));
     }
 
     /** Refuses a statement that is allowed only in commands, or only in reads. */

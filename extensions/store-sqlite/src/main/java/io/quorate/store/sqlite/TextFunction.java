@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  * Replaces a text function of the driver, with the same results. The originals leave their buffers for large or negative
  * numbers and for malformed UTF-8, or depend on the locale of the process. Like them, these read text up to its first NUL.
  *
- * <p>A result that is no valid UTF-8 is refused if commands fail alone, or if the driver is a named module that does
+ * <p>A result that is not valid UTF-8 is refused if {@link Transaction#mayRefuse} allows that, or if the driver is a named module that does
  * not open {@code org.sqlite} and {@code org.sqlite.core}.
  */
 final class TextFunction extends ByteFunction {
@@ -39,16 +39,16 @@ final class TextFunction extends ByteFunction {
 
     private final String name;
     private final long roomBytes;
-    private final BooleanSupplier isFailingAlone;
+    private final BooleanSupplier mayRefuse;
 
-    TextFunction(String name, BooleanSupplier isFailingAlone) {
-        this(name, Runtime.getRuntime().maxMemory() / HEAP_PER_RESULT, isFailingAlone);
+    TextFunction(String name, BooleanSupplier mayRefuse) {
+        this(name, Runtime.getRuntime().maxMemory() / HEAP_PER_RESULT, mayRefuse);
     }
 
-    TextFunction(String name, long roomBytes, BooleanSupplier isFailingAlone) {
+    TextFunction(String name, long roomBytes, BooleanSupplier mayRefuse) {
         this.name = name;
         this.roomBytes = roomBytes;
-        this.isFailingAlone = isFailingAlone;
+        this.mayRefuse = mayRefuse;
     }
 
     @Override
@@ -82,7 +82,7 @@ final class TextFunction extends ByteFunction {
     }
 
     private void answer(String bytes) throws SQLException {
-        if (!answerText(bytes, !isFailingAlone.getAsBoolean())) {
+        if (!answerText(bytes, !mayRefuse.getAsBoolean())) {
             throw new IllegalArgumentException("would return malformed UTF-8: pass text, and no other blob");
         }
     }

@@ -294,6 +294,21 @@ class EqualReplicasTest extends OpenStore {
         assertThatIllegalStateException().isThrownBy(store::check);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"delete from t where rowid in (2, 4)", "drop index i"})
+    void duplicateKeysOfEarlierCommandsBlockARebuildUntilOneStatementRemovesThem(String remedy) throws IOException {
+        run(db, "create table t(a)", "create unique index i on t(json_array(a))");
+        run(db, "insert into t values ('{}'), (json('{}')), ('[]'), (json('[]'))");
+        store.commit(POSITION);
+        store.failingAlone(true);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> db.update("insert into t values (json('1'))"))
+                .withMessageContaining("the same key twice");
+        store.rollback();
+        run(db, remedy);
+        assertThat(db.update("insert into t values (json('1'))")).isEqualTo(1);
+    }
+
     @Test
     void anAddedColumnTakesOverATextInDoubleQuotes() throws IOException {
         run(db, "create table t(a)", "create index i on t(a) where a = \"b\"", "insert into t values ('b'), ('c')");

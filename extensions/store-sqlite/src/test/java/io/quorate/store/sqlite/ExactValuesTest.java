@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** NaN and half of a surrogate pair, which SQLite would turn into other values. */
 class ExactValuesTest extends OpenStore {
@@ -137,6 +139,28 @@ class ExactValuesTest extends OpenStore {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> reads.one(String.class, "select '" + CUT + "'"))
                 .withMessageStartingWith("the statement contains half");
+    }
+
+    /** Otherwise the command would succeed with another effect than on a replica that does not check. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCaughtRefusalOutlastsTheTrialEvenForACachedStatement(boolean isFailingAlone) throws IOException {
+        db.update("create table t(a)");
+        store.commit(POSITION);
+        store.failingAlone(isFailingAlone);
+        Runnable value = () -> db.update("insert or ignore into t values (?)", Double.NaN);
+        Runnable text = () -> db.update("insert or ignore into t values ('" + CUT + "')");
+        Runnable query = () -> db.list(String.class, "select a from t where a = ?", CUT);
+        for (Runnable statement : List.of(value, text, query)) {
+            statement.run();
+            store.onTrial(true);
+            assertThatIllegalArgumentException().isThrownBy(statement::run);
+            store.onTrial(false);
+            assertThatIllegalStateException().isThrownBy(() -> db.update("delete from t"));
+            assertThatIllegalStateException().isThrownBy(store::check);
+            assertThatIllegalStateException().isThrownBy(() -> store.commit(POSITION));
+            store.rollback();
+        }
     }
 
     @Test

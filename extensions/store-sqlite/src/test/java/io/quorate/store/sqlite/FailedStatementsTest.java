@@ -20,8 +20,10 @@ class FailedStatementsTest extends OpenStore {
         "create table account(id text primary key, balance integer not null check (balance >= 0)) strict, without rowid",
         "create table person(id integer primary key, email text unique, age integer) strict",
         "create table pet(id integer primary key, owner integer references person on delete cascade)",
+        "create index by_owner on pet(owner)",
         "create table plain(id integer primary key, a)",
         "create index by_size on plain(abs(a))",
+        "create table ticket(id integer primary key autoincrement, a unique)",
         "create table watched(a)",
         "create trigger unlucky after insert on watched when new.a = 13 begin select raise(fail, 'unlucky'); end",
         "create table stamped(a, at default (datetime('now')))",
@@ -79,6 +81,15 @@ class FailedStatementsTest extends OpenStore {
         assertUndone("FOREIGN KEY", "update or fail pet set owner = 2 where id = 1");
         assertUndone("unlucky", "insert into watched values (13)");
         assertUndone("UNIQUE", "create unique index one on account(length(id))");
+    }
+
+    @Test
+    void aDeleteOfSeveralRowsAndACounterAreUndone() throws IOException {
+        run(db, "insert into ticket(a) values (1), (2), (" + Long.MIN_VALUE + ")");
+        assertUndone("integer overflow", "delete from ticket where id > 0 and abs(a) > 0");
+        assertUndone("UNIQUE", "insert or fail into ticket(a) values (?)", 1);
+        assertUndone("UNIQUE", "insert or fail into ticket(a) values (3), (1)");
+        assertUndone("datatype mismatch", "insert into ticket values (?, 3)", "text");
     }
 
     @Test
@@ -160,9 +171,19 @@ class FailedStatementsTest extends OpenStore {
                     "delete from account where id = ?",
                     "update person set email = ? where id = ?",
                     "insert into pet values (?, ?)",
+                    "delete from pet where id = ?",
+                    "delete from pet where owner = ?",
+                    "insert into ticket(a) values (?)",
                     "insert into doc values (?, ?)",
                     "replace into doc values (?, ?)")) {
                 assertThat(new Bytecode(sql).mayFailHalfway(database)).as(sql).isFalse();
+            }
+            for (String sql : List.of(
+                    "update or fail pet set owner = ? where id = ?",
+                    "delete from person where id = ?",
+                    "delete from plain where id > ?",
+                    "insert into ticket(a) values (?) returning a, a")) {
+                assertThat(new Bytecode(sql).mayFailHalfway(database)).as(sql).isTrue();
             }
         }
     }

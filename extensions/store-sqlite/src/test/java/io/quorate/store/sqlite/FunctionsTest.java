@@ -1,6 +1,7 @@
 package io.quorate.store.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -30,7 +31,7 @@ class FunctionsTest extends OpenStore {
 
     /** If a new library fails this, read the source of its new function, and add it here or to {@link SafeFunctions}. */
     @Test
-    void eachFunctionOfTheLibraryIsClassified() throws SQLException {
+    void eachFunctionOfTheLibraryIsClassified() throws SQLException, IOException {
         store.failingAlone(true);
         List<SqlGenerator.Call> functions = SqlGenerator.functionsOfLibrary();
         Set<String> names = functions.stream().map(SqlGenerator.Call::name).collect(Collectors.toSet());
@@ -39,10 +40,12 @@ class FunctionsTest extends OpenStore {
                 .containsExactlyInAnyOrderElementsOf(REFUSED);
         for (SqlGenerator.Call function : functions) {
             if (REFUSED.contains(function.name())) {
+                Sql target = ExtensionFunction.NAMES.contains(function.name()) ? db : reads;
                 assertThatIllegalArgumentException()
-                        .isThrownBy(() -> reads.update(
+                        .isThrownBy(() -> target.update(
                                 "select " + function.with(Collections.nCopies(Math.abs(function.arguments()), "1"))))
                         .withMessageMatching(".*(is refused|is not deterministic).*");
+                store.rollback();
             }
         }
         try (Database plain = Database.inMemory()) {
@@ -198,6 +201,19 @@ class FunctionsTest extends OpenStore {
                 .isEqualTo("fts5_locale_head");
     }
 
+    @Test
+    void readsAndReportsKeepTheResultsThatCommandsAreRefused() throws IOException {
+        run(db, "create table t(a)", "insert into t values (x'ff')");
+        store.commit(POSITION);
+        store.failingAlone(true);
+        String sql = "select hex(replicate(a, 2)) || ' ' || fts5_locale('', 'x') || ' ' || rtreecheck('t') from t";
+        try (var view = store.view().orElseThrow()) {
+            assertThat(List.of(reads.one(String.class, sql), view.state().one(String.class, sql)))
+                    .containsOnly("FFFF x Schema corrupt or not an rtree");
+        }
+        assertThatExceptionOfType(ConstraintException.class).isThrownBy(() -> db.one(String.class, sql));
+    }
+
     private void assertSame(Database original, String call, Object... values) throws SQLException {
         String sql = "select typeof(v) || hex(v) from (select " + call + " as v)";
         assertThat(reads.list(String.class, sql, values))
@@ -217,8 +233,8 @@ class FunctionsTest extends OpenStore {
                     .withMessageContaining("pass a smaller number");
         }
         store.failingAlone(true);
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> reads.update("select strfilter(x'80', char(65533))"))
+        assertThatExceptionOfType(ConstraintException.class)
+                .isThrownBy(() -> db.update("select strfilter(x'80', char(65533))"))
                 .withMessageContaining("would return malformed UTF-8");
         assertThat(db.one(
                         String.class, "select replicate('', 1 << 62) || replicate('a', 0) || rightstr('a', -1000000)"))
