@@ -57,7 +57,7 @@ final class LibraryWatch implements Closeable {
         return damagesIndexes()
                 ? Optional.of(
                         "SQLite " + name + " damages an index if a command catches the exception of a REPLACE with"
-                                + " a wrong type in a STRICT table, except in versions with failingAlone: use sqlite-jdbc"
+                                + " a wrong type in a STRICT table, unless commands fail alone: use sqlite-jdbc"
                                 + " 3.54.1.0 or newer on all nodes")
                 : Optional.empty();
     }

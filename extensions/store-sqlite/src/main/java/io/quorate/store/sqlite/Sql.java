@@ -14,24 +14,23 @@ import java.util.Optional;
  * enum, a {@code java.time} date or time, or an {@code Optional} of these. The manual lists each type's representation. A row's
  * type is one of these types for a single column, or a record whose components are the columns in order.
  *
- * <p>SQLite cannot store NaN or half of a surrogate pair. Both are a mistake in a read, and in a command with
- * {@code StateMachine.failingAlone}. Elsewhere they become {@code NULL} and {@code ?}, because one such input would otherwise
- * stop all replicas; {@code StateMachineCheck.extremes} finds the commands that let them through.
+ * <p>SQLite cannot store NaN or half of a surrogate pair. Both are a mistake in a command or a read, and
+ * {@code StateMachineCheck.extremes} finds the commands that let them through. In a migration, they become {@code NULL} and
+ * {@code ?}.
  *
  * <p>All methods block, and throw:
  *
  * <ul>
- *   <li>{@link ConstraintException} if the statement violates a constraint. In a version with
- *       {@code StateMachine.failingAlone}, a command also gets it for the other errors that values cause;
+ *   <li>{@link ConstraintException} if the statement violates a constraint. A command also gets it for the other errors
+ *       that values cause. The statement then has no effect;
  *   <li>{@link IllegalArgumentException} for a mistake in the statement, its values or the type. This includes SQL that
  *       is not deterministic, that ends the transaction, or that writes or takes more than 5 s within a read. A
  *       {@link io.quorate.api.Report} has no time limit;
  *   <li>{@link java.io.UncheckedIOException} if the database fails.
  * </ul>
  *
- * <p>A command may catch only the first. A mistake fails the command even if it is caught: with {@code failingAlone}, the
- * command has no effect, and otherwise the replica applies no further commands. A database failure degrades the replica, unless
- * it occurs in a report's view. A mistake in a read fails only that read.
+ * <p>A command may catch only the first. A mistake fails the command even if it is caught, and the command then has no effect.
+ * A database failure degrades the replica, unless it occurs in a report's view. A mistake in a read fails only that read.
  *
  * <h2>Functions</h2>
  *
@@ -45,8 +44,11 @@ import java.util.Optional;
  *       {@code fts5_insttoken}, {@code rtreedepth} and {@code rtreenode}.
  *   <li>{@code replicate}, {@code padl}, {@code padr} and {@code padc}. The result may take at most a quarter of the heap. Beyond
  *       that, a read fails, and a command stops this replica until it has more heap.
- *   <li>{@code fts5_locale} and {@code rtreecheck}, but not with {@code failingAlone}.
+ *   <li>{@code fts5_locale} and {@code rtreecheck}, but only in reads and reports.
  * </ul>
+ *
+ * <p>In a command, {@code replicate}, {@code padl}, {@code padr}, {@code padc}, {@code rightstr}, {@code strfilter} and
+ * {@code proper} throw a {@link ConstraintException} instead of returning malformed UTF-8.
  *
  * <h2>Rebuilt indexes</h2>
  *
@@ -57,8 +59,8 @@ import java.util.Optional;
  * as a value, or wrap the column in the index, as in {@code json_array(json(doc))}. Indexes over {@code json_extract}, {@code ->}
  * and {@code ->>} are not affected.
  *
- * <p>A rebuilt unique index can turn out to contain a duplicate key, for instance from {@code '[1]'} and {@code json('[1]')}. With
- * {@code failingAlone}, the command then fails. Without it, both rows stay, and each node logs a warning.
+ * <p>A rebuilt unique index can turn out to contain a duplicate key, for instance from {@code '[1]'} and {@code json('[1]')}. The
+ * command then fails, as it does if the index's expression raises an error for a stored row.
  */
 public final class Sql {
     private final Transaction transaction;

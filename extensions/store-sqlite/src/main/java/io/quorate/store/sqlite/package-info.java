@@ -11,9 +11,10 @@
  * <p>Note these rare cases:
  *
  * <ul>
- *   <li>A few rare statements are refused only with {@code failingAlone()}, and their messages name the remedy. A
- *       migration after the first version follows these stricter rules even without {@code failingAlone()}, but it may
- *       use {@code DROP TABLE}.
+ *   <li>A log entry keeps its effect. Until {@link io.quorate.api.Store#failingAlone} is in force, as in the migration of
+ *       version 1, a statement can therefore keep some rows after an error, and is not refused for its effect on foreign keys,
+ *       indexes or generated columns.
+ *   <li>A later migration gets the same refusals as a command, but it may drop a table that other tables refer to.
  *   <li>Other programs cannot read the file during an import. If a program already has the file open when the import
  *       begins, {@code state.db-wal} grows to the size of the largest index.
  *   <li>A command cannot catch the errors for the largest row id and for an exhausted {@code AUTOINCREMENT} counter.
