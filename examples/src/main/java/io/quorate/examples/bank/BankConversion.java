@@ -18,9 +18,7 @@ public final class BankConversion {
             .command(1, BankExample.Deposit.class)
             .convertingFrom(StateMachine.of(Accounts::new), (accounts, db) -> {
                 accounts.balances.forEach((id, balance) -> db.update("insert into account values(?, ?)", id, balance));
-            })
-            .version(2) // The earlier release lacks the next line, so it needs a new version.
-            .failingAlone();
+            });
     // @end region=machine
 
     private BankConversion() {}

@@ -33,7 +33,6 @@ public final class BankExample {
     }
 
     public static final StateMachine<Sql> MACHINE = StateMachine.stored(SqliteStore::open)
-            .failingAlone()
             .migration((db, context) -> db.update(SCHEMA))
             .command(1, Deposit.class);
     // @end region=machine

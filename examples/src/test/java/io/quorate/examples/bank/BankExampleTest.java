@@ -99,7 +99,7 @@ class BankExampleTest {
 
         for (String node : List.of("n1", "n2", "n3")) {
             assertThat(accounts(stored.replica(node))).containsExactly("alice 20", "bob 12");
-            assertThat(stored.replica(node).status().version()).isEqualTo(2);
+            assertThat(stored.replica(node).status().version()).isEqualTo(1);
         }
     }
 
