@@ -205,12 +205,14 @@ class ExactValuesTest extends OpenStore {
         assertAccounts(cluster, "bob? NULL");
     }
 
+    /** A test cluster reports each exception of such a program, where a real one only fails the command. */
     @Test
     @Tag("slow")
-    void withoutFailingAloneNoInputStopsTheCluster() {
+    void withoutFailingAloneACommandAlsoThrowsEvenIfItCatchesTheRefusal() {
         TestCluster<Sql> cluster = TestCluster.of(3, BANK);
-        assertThat(deposit(cluster, CUT, Double.NaN)).isTrue();
-        assertAccounts(cluster, "bob? NULL");
+        assertThat(deposit(cluster, "bob", 1)).isTrue();
+        assertThatThrownBy(() -> deposit(cluster, "bob", Double.NaN))
+                .hasMessageContainingAll("a command has thrown", "value 2 is NaN");
     }
 
     @Test
