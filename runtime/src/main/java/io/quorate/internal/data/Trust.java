@@ -18,7 +18,10 @@ public record Trust(Rule rule, List<Process> processes) implements SystemEntry {
     /** The longest list. Further members follow verdicts. */
     public static final int MAX_PROCESSES = 128;
 
-    /** What a command that throws does. The ordinal is stored. */
+    /** The rules by their stored numbers. */
+    private static final List<Rule> RULES = List.of(Rule.STOP, Rule.FAIL, Rule.FAIL_AND_DROP_TIMERS);
+
+    /** What a command that throws does. */
     public enum Rule {
         /** It degrades its replica, because the state cannot be undone. Commands need no verdicts, and the entry is not a marker. */
         STOP,
@@ -52,13 +55,13 @@ public record Trust(Rule rule, List<Process> processes) implements SystemEntry {
     }
 
     public WireOutput write(WireOutput out) {
-        return out.number(rule.ordinal())
+        return out.number(RULES.indexOf(rule))
                 .list(processes, (one, to) -> to.node(one.node).bits(one.start));
     }
 
     public static Trust read(WireInput in) {
         return new Trust(
-                Rule.values()[in.number(Rule.values().length - 1)],
+                RULES.get(in.number(RULES.size() - 1)),
                 in.list(MAX_PROCESSES, from -> new Process(from.node(), from.bits())));
     }
 }

@@ -41,15 +41,7 @@ final class OpenEntrySkips {
     Optional<String> explain(Optional<String> busy) {
         long current = trials.current();
         if (busy.isPresent() && current > 0) {
-            return Optional.of(
-                    log.hasFailed(current)
-                            ? "the cluster has skipped " + name(current)
-                                    + ", but it still runs here, and cannot be interrupted. Start this node again"
-                            : busy.get()
-                                    + (trials.isOpen(current) && trust.mayFail(current)
-                                            ? ". Nobody has seen its effects, so you can also let it fail: "
-                                                    + hint(current)
-                                            : ""));
+            return Optional.of(explainLongTrial(current, busy.get()));
         }
         long blocked = trials.blocked();
         if (blocked > 0 && !trust.missing(blocked).stream().allMatch(trust::runs)) {
@@ -58,6 +50,16 @@ final class OpenEntrySkips {
         // A finished trial keeps the gate closed, which looks like a busy state machine.
         boolean waits = replica.applier().current() == 0 && (busy.isPresent() ? trials.isWaiting() : lacksVerdict());
         return waits ? note().or(() -> busy) : busy;
+    }
+
+    private String explainLongTrial(long current, String busy) {
+        if (log.hasFailed(current)) {
+            return "the cluster has skipped " + name(current)
+                    + ", but it still runs here, and cannot be interrupted. Start this node again";
+        }
+        return trials.isOpen(current) && trust.mayFail(current)
+                ? busy + ". Nobody has seen its effects, so you can also let it fail: " + hint(current)
+                : busy;
     }
 
     /** A new leader first gets its chance. If another member has applied the entry, this replica only lags behind the verdict. */

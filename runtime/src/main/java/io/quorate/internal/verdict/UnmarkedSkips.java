@@ -129,7 +129,7 @@ final class UnmarkedSkips {
                 .filter(member -> replica.peers().reaches(member) && !isStillDegraded(member))
                 .findFirst()
                 .map(member ->
-                        member.id() + " runs, and is not degraded. Upgrade it to this release of Quorate, or stop"
+                        member.id() + " runs, and is not degraded. Wait until it has reached the entry, or stop"
                                 + " it. Then run the command again");
     }
 
