@@ -16,7 +16,12 @@ public enum Ingredient {
     MIGRATIONS(Kind.FEATURE),
     /** The migration of the third release throws. */
     FAILING_MIGRATION(Kind.FEATURE),
+    /** Some commands throw, in all processes or until a correction. */
     FAILING_COMMANDS(Kind.FEATURE),
+    /** The application calls {@code failingAlone()}, so no process is trusted. */
+    FAILING_ALONE(Kind.FEATURE),
+    /** Only its first release does. */
+    FAILING_ALONE_DROPPED(Kind.FEATURE),
     TIMERS(Kind.FEATURE),
     /** Commands emit events, which consumers read at members and through remote clients. */
     EVENTS(Kind.FEATURE),
@@ -126,6 +131,8 @@ public enum Ingredient {
         return Optional.ofNullable(
                 switch (this) {
                     case FAILING_MIGRATION -> MIGRATIONS;
+                    case FAILING_ALONE -> FAILING_COMMANDS;
+                    case FAILING_ALONE_DROPPED -> FAILING_ALONE;
                     case SLOW_QUERIES, WATCHES, SUBSCRIBERS, RESTORED_COPY, OLD_MAJORITY, NAMESAKE -> REMOTE_CLIENTS;
                     case CHURN, ROLL_OUT -> AUTOPILOT;
                     default -> null;

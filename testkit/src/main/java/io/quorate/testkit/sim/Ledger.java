@@ -100,17 +100,29 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     record Note(String text) {}
 
     /**
-     * A command that changes the state, emits events, sets a timer, and then throws in every release.
+     * A command that changes the state, emits events, sets a timer, and then throws. With its correction, it appends a line.
      *
+     * @param text different from that of all other commands
+     * @param correctedMicros the time from which each process that starts has the correction; the highest number for never
+     * @param correctedNode a node that has the correction earlier, or an empty text
      * @hidden
      */
-    public record Faulty() implements Command<Ledger, View> {
+    public record Faulty(String text, long correctedMicros, String correctedNode) implements Command<Ledger, View> {
+        /** True if the command works in later processes. */
+        public boolean hasCorrection() {
+            return correctedMicros < Long.MAX_VALUE;
+        }
+
         @Override
         public View apply(Ledger ledger, Context context) {
+            if (ledger.observed.startMicros >= correctedMicros || correctedNode.equals(ledger.node.text())) {
+                return ledger.apply(this, context, text);
+            }
+            ledger.observed.lacksCorrection |= hasCorrection();
             ledger.view = ledger.view.then("half a command");
             ledger.emit(context);
             context.after(Duration.ZERO, new Alarm(context.index()));
-            throw new ArithmeticException("the simulator lets this command throw");
+            throw new ArithmeticException(hasCorrection() ? CORRECTED_BUG : "the simulator lets this command throw");
         }
     }
 
@@ -188,6 +200,13 @@ public final class Ledger implements SnapshotFormat<Ledger> {
      */
     public static final String HEAVY = "heavy";
 
+    /**
+     * The message of a {@link Faulty} command that works in later processes.
+     *
+     * @hidden
+     */
+    public static final String CORRECTED_BUG = "the simulator lets this command throw until its correction";
+
     private static final StateMachine<Added> ADDED = StateMachine.of(Added::new);
 
     private final NodeId node;
@@ -197,6 +216,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     private final TimeOracle times;
     private final int ballast;
     private final boolean hasAlarms;
+    private final long startMicros;
     /** The object by which the simulator observes the process. It shows the view of the states that follow it. */
     private final Ledger observed;
 
@@ -206,6 +226,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     private boolean otherwise;
     private boolean isBroken;
+    private boolean lacksCorrection;
     private boolean isHeapFull;
     private int slowness = 1;
     private long loadEndMicros;
@@ -233,6 +254,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         this.hasAlarms = has(Ingredient.TIMERS)
                 || (world.features.isEmpty()
                         && Randomness.of(world.setup.seed(), "alarms").chance(0.3));
+        this.startMicros = world.scheduler.now();
         this.observed = observed.orElse(this);
     }
 
@@ -249,11 +271,9 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         return describe(StateMachine.of(this::empty).snapshots(this));
     }
 
-    /** A replica undoes a command by a new state. */
+    /** A replica undoes a command by a new state. Outside a {@code Life}, the state cannot be undone. */
     private Ledger empty() {
-        return has(Ingredient.FAILING_COMMANDS) || has(Ingredient.MIGRATIONS)
-                ? new Ledger(node, release, world, Optional.of(this))
-                : this;
+        return world.features.isEmpty() ? this : new Ledger(node, release, world, Optional.of(this));
     }
 
     /** Describes the application with this object as the open transaction of a store. */
@@ -282,7 +302,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
             all = all.query(7, Look.class).query(8, Reached.class).query(12, Summary.class);
         }
         if (has(Ingredient.FAILING_COMMANDS)) {
-            all = all.failingAlone().command(9, Faulty.class);
+            all = (failsAlone(release, world) ? all.failingAlone() : all).command(9, Faulty.class);
         }
         if (release.version() >= 2) {
             all = beginVersion(all, 2).command(4, Newer.class).with(6, ADDED);
@@ -290,6 +310,16 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         return release.version() >= 3
                 ? beginVersion(all, 3).value(10, Note.class).command(11, Newest.class)
                 : all;
+    }
+
+    /**
+     * True if a release calls {@code failingAlone()}.
+     *
+     * @hidden
+     */
+    public static boolean failsAlone(SimRelease release, SimWorld world) {
+        return world.features.contains(Ingredient.FAILING_ALONE)
+                && (release.version() == 1 || !world.features.contains(Ingredient.FAILING_ALONE_DROPPED));
     }
 
     private StateMachine<Ledger> beginVersion(StateMachine<Ledger> earlier, int version) {
@@ -529,6 +559,19 @@ public final class Ledger implements SnapshotFormat<Ledger> {
      */
     public boolean hasLoadedSince(long millis) {
         return loadEndMicros > millis * 1_000;
+    }
+
+    /**
+     * True if a command has thrown in this process that works in later ones.
+     *
+     * @hidden
+     */
+    public boolean lacksCorrection() {
+        return lacksCorrection;
+    }
+
+    static boolean isCorrectedBug(Throwable cause) {
+        return cause != null && (CORRECTED_BUG.equals(cause.getMessage()) || isCorrectedBug(cause.getCause()));
     }
 
     boolean isHeapFull() {

@@ -1,9 +1,6 @@
 package io.quorate.testkit.internal.life;
 
-import io.quorate.api.Client;
-import io.quorate.api.CommandFailedException;
 import io.quorate.api.NodeId;
-import io.quorate.api.Outcome;
 import io.quorate.internal.messages.RemoteLimits;
 import io.quorate.internal.session.SessionBounds;
 import io.quorate.spi.support.Randomness;
@@ -26,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -107,7 +103,7 @@ public final class LedgerService implements LifeService {
                     .forEach(type -> consumers.add(new EventConsumer(life, history, type, this::anyHost)));
         }
         if (has(Ingredient.FAILING_COMMANDS) && has(Ingredient.LARGE_STATE) && mayDisturb()) {
-            proposeFaulty(random.any(life.members()).replica().orElseThrow());
+            life.failures.propose(random.any(life.members()).replica().orElseThrow());
         }
     }
 
@@ -175,11 +171,18 @@ public final class LedgerService implements LifeService {
         for (long left = burst(); left > 0; left--) {
             user.ifPresentOrElse(usesSession ? this::useSession : this::call, () -> call(node));
         }
-        if (has(Ingredient.FAILING_COMMANDS) && mayDisturb() && random.chance(0.08)) {
-            user.map(one -> one.client).or(() -> cluster.replica(node)).ifPresent(this::proposeFaulty);
+        if (has(Ingredient.FAILING_COMMANDS) && mayDisturb() && life.failures.haveBegun() && random.chance(0.08)) {
+            user.map(one -> one.client).or(() -> cluster.replica(node)).ifPresent(life.failures::propose);
         }
         partUsers.ifPresent(PartUsers::work);
         consumers.forEach(EventConsumer::work);
+    }
+
+    @Override
+    public void beforeTrouble() {
+        if (has(Ingredient.FAILING_COMMANDS) && mayDisturb()) {
+            life.failures.proposeInTrouble();
+        }
     }
 
     /** A command that throws makes the leader load its state, so the users of a large state send none. */
@@ -206,18 +209,6 @@ public final class LedgerService implements LifeService {
         } else {
             cluster.propose(node, life.command("c"));
         }
-    }
-
-    private void proposeFaulty(Client<Ledger> client) {
-        cluster.world.claims.disturbed();
-        var unused = client.propose(new Ledger.Faulty()).whenComplete((outcome, failure) -> {
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            if (cause instanceof CommandFailedException) {
-                life.reach.saw(Ingredient.FAILING_COMMANDS);
-            } else if (cause != null || outcome instanceof Outcome.Decided) {
-                cluster.world.failed("a command that throws ends as " + (cause == null ? outcome : cause), cause);
-            }
-        });
     }
 
     private void call(RemoteUser user) {
@@ -326,6 +317,7 @@ public final class LedgerService implements LifeService {
 
     @Override
     public void stopped() {
+        life.failures.forgetAnswers();
         sessions.ifPresent(SimSessions::stop);
         sessions.ifPresent(this::check);
     }
@@ -376,6 +368,7 @@ public final class LedgerService implements LifeService {
         sessions.ifPresent(this::check);
         cluster.world.checked(history::checkOrders);
         closeClients();
+        life.failures.awaitTrust();
         noteReach();
     }
 

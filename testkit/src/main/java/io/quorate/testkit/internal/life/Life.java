@@ -46,6 +46,7 @@ public final class Life extends RandomScenario {
     final LifeChanges changes;
     final LifeReleases releases;
     final RoutineOracle routine;
+    final LifeFailures failures;
     final LifeTrouble trouble = new LifeTrouble(this);
     final LifeAutopilot autopilot;
     final LifeDisasters disasters = new LifeDisasters(this);
@@ -75,6 +76,7 @@ public final class Life extends RandomScenario {
         machines = new SimMachines(cluster);
         changes = new LifeChanges(this);
         routine = new RoutineOracle(this, judgesRoutine);
+        failures = new LifeFailures(this);
         service = maker.service().apply(this);
         releases = new LifeReleases(this, maker.releases());
         autopilot = new LifeAutopilot(this);
@@ -172,7 +174,12 @@ public final class Life extends RandomScenario {
         if (plan.has(Ingredient.SOLE_FOUNDER)) {
             changes.growFromOneNode();
         }
-        Stream.of(Ingredient.STORED_STATE, Ingredient.AUTOPILOT, Ingredient.TIGHT_LIMITS, Ingredient.SOLE_FOUNDER)
+        Stream.of(
+                        Ingredient.STORED_STATE,
+                        Ingredient.FAILING_ALONE,
+                        Ingredient.AUTOPILOT,
+                        Ingredient.TIGHT_LIMITS,
+                        Ingredient.SOLE_FOUNDER)
                 .filter(plan::has)
                 .forEach(reach::saw);
         service.begin();
@@ -209,6 +216,7 @@ public final class Life extends RandomScenario {
         choices = Randomness.of(setup().seed(), "step " + step.step());
         isBusy = choices.chance(0.8);
         routine.begin(step);
+        failures.begin(step);
         trouble.comeAndGo();
         changes.repeatForgottenMove();
         routine.requireAllMembers();
@@ -313,6 +321,7 @@ public final class Life extends RandomScenario {
             }
             cluster.runFor(Math.min(LOOK_MILLIS, end - cluster.nowMillis()));
             releases.followAdvice();
+            failures.followAdvice();
         }
         return true;
     }

@@ -5,6 +5,7 @@ import static io.quorate.testkit.sim.Ingredient.AUTOPILOT;
 import static io.quorate.testkit.sim.Ingredient.CHURN;
 import static io.quorate.testkit.sim.Ingredient.DEAD_VOTER;
 import static io.quorate.testkit.sim.Ingredient.EVENTS;
+import static io.quorate.testkit.sim.Ingredient.FAILING_ALONE;
 import static io.quorate.testkit.sim.Ingredient.FAULTS;
 import static io.quorate.testkit.sim.Ingredient.INTERRUPTION;
 import static io.quorate.testkit.sim.Ingredient.LARGE_STATE;
@@ -156,8 +157,8 @@ public record LifePlan(List<Item> items) {
         Set<Ingredient> features = EnumSet.noneOf(Ingredient.class);
         double density = random.any(List.of(0.25, 0.5, 0.75));
         for (Ingredient feature : preset.all(one -> one.kind == Ingredient.Kind.FEATURE)) {
-            // A run with the autopilot is twice as long.
-            double chance = feature == AUTOPILOT ? density / 2 : density;
+            // A run with the autopilot is twice as long, and few applications call failingAlone().
+            double chance = feature == AUTOPILOT || feature == FAILING_ALONE ? density / 2 : density;
             if (feature.fits(features) && (random.chance(chance) || preset.certain.contains(feature))) {
                 features.add(feature);
             }

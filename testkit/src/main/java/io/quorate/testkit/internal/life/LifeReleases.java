@@ -4,6 +4,7 @@ import io.quorate.api.ReplicaStatus;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.testkit.internal.life.RoutineOracle.Impact;
 import io.quorate.testkit.sim.Ingredient;
+import io.quorate.testkit.sim.Ledger;
 import io.quorate.testkit.sim.SimNode;
 import io.quorate.testkit.sim.SimRelease;
 import java.io.IOException;
@@ -161,6 +162,7 @@ final class LifeReleases {
         life.routine.watch(staysUp && !migrates() ? Impact.ELECTION : Impact.OUTAGE);
         long troubled = life.choices.below(Math.max(1, machines.size()));
         for (SimNode machine : machines) {
+            life.service.beforeTrouble();
             restart(machine, what, install);
             if (troubled-- == 0) {
                 life.pass(life.choices.below(300));
@@ -180,7 +182,7 @@ final class LifeReleases {
     }
 
     /** A machine that is down gets the release for its next start. */
-    private void restart(SimNode machine, String what, Consumer<SimNode> install) {
+    void restart(SimNode machine, String what, Consumer<SimNode> install) {
         life.tell(machine.place + " gets " + what);
         Optional<SimNode.Life> before = machine.life();
         life.cluster.world.claims.disturbed();
@@ -195,7 +197,7 @@ final class LifeReleases {
 
     // Advice
 
-    /** Does what the health of each node asks for: it upgrades the node. */
+    /** Does what the health of each node asks for: it upgrades or corrects the node. */
     void followAdvice() {
         for (SimNode machine : life.machines.all()) {
             Optional<Health> health = machine.replicaStatus().map(ReplicaStatus::health);
@@ -212,11 +214,16 @@ final class LifeReleases {
                 life.reach.count("advice to upgrade");
                 life.disasters.backUpDegraded(machine);
                 restartAtOnce(machine, this::install);
+            } else if (health.filter(LifeReleases::asksForCorrection).isPresent()) {
+                life.tell(machine.place + " is degraded, and gets the correction");
+                life.reach.count("advice to correct");
+                life.cluster.world.claims.disturbed();
+                restartAtOnce(machine, any -> {});
             }
         }
     }
 
-    private void restartAtOnce(SimNode machine, Consumer<SimNode> install) {
+    void restartAtOnce(SimNode machine, Consumer<SimNode> install) {
         machine.crash();
         install.accept(machine);
         machine.start();
@@ -225,6 +232,10 @@ final class LifeReleases {
 
     private static boolean asksForUpgrade(Health health) {
         return health.state() == Health.State.DEGRADED && health.detail().contains("upgrade this node");
+    }
+
+    private static boolean asksForCorrection(Health health) {
+        return health.state() == Health.State.DEGRADED && health.detail().contains(Ledger.CORRECTED_BUG);
     }
 
     /** True if the operator has killed a process since a time, so that a call may never end. */

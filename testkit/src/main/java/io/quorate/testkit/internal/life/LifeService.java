@@ -41,6 +41,9 @@ public interface LifeService {
     /** Lets some users make calls. */
     void work();
 
+    /** Lets users make the calls that should meet a fault or a restart, which follows at once. */
+    default void beforeTrouble() {}
+
     /** Lets the connections of the users fail at random for some time. */
     default void disturb(long millis) {}
 

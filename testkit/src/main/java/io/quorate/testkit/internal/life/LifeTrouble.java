@@ -158,6 +158,9 @@ final class LifeTrouble {
 
     private boolean begin(Ingredient trouble) {
         life.service.work();
+        if (trouble != Ingredient.FAULTS) {
+            life.service.beforeTrouble();
+        }
         switch (trouble) {
             case FAULTS -> beginFaults();
             case INTERRUPTION -> interrupt(victims());
@@ -203,6 +206,7 @@ final class LifeTrouble {
         long delay = 0;
         for (Fault fault : random.some(plan, (int) random.between(1, MAX_FAULTS))) {
             cluster.at(begin + delay - random.below(4), life.service::work);
+            cluster.at(begin + delay - random.below(4), life.service::beforeTrouble);
             cluster.at(begin + delay, () -> begin(withHangingDisks(fault)));
             faultsEnd = Math.max(faultsEnd, begin + delay + fault.forMillis() + fault.strength());
             delay = fault.atMillis();

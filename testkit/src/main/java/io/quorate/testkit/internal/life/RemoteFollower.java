@@ -4,8 +4,10 @@ import io.quorate.api.Command;
 import io.quorate.api.Outcome;
 import io.quorate.api.Subscriber;
 import io.quorate.spi.support.Invariant;
+import io.quorate.testkit.sim.Ingredient;
 import io.quorate.testkit.sim.Ledger;
 import io.quorate.testkit.sim.SimWorld;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +36,10 @@ final class RemoteFollower implements Subscriber {
         this.world = world;
         this.history = history;
         this.user = user;
-        this.wanted = Set.copyOf(COMMANDS.subList(0, user.release.version() + 1));
+        this.wanted = new HashSet<>(COMMANDS.subList(0, user.release.version() + 1));
+        if (world.features.contains(Ingredient.FAILING_COMMANDS)) {
+            wanted.add(Ledger.Faulty.class);
+        }
     }
 
     /** Subscribes. The subscription ends with its client. */
