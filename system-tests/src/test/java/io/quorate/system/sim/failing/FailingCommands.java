@@ -24,7 +24,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * One random run with commands and migrations that write and then throw, in all releases or in some, during the faults of {@link
- * ShopTrouble}. In some runs, they also throw at random ({@link FlakyTrials}). No operator helps. The run demands:
+ * ShopTrouble}. In some runs, they also throw at random ({@link FlakyTrials}). An operator helps only with a
+ * {@code BlockedCommand}. The run demands:
  *
  * <ul>
  *   <li>Once the faults stand still, a new command is decided within seconds, also while one node stays faulty.
@@ -35,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class FailingCommands {
     private static final int STEPS = 40;
+    private static final int MAX_HELPS = 12;
     private static final long SERVICE_MILLIS = 10_000;
     private static final long QUIET_MILLIS = 30_000;
 
@@ -48,10 +50,21 @@ final class FailingCommands {
     private final ShopTrouble trouble;
 
     /** What a run has reached. */
-    record Report(int failed, int disputed, int degraded, int changes, int migrated, long fetched, long millis) {
+    record Report(
+            int failed,
+            int underTrust,
+            int helps,
+            int disputed,
+            int degraded,
+            int changes,
+            int migrated,
+            long fetched,
+            long millis) {
         Report plus(Report other) {
             return new Report(
                     failed + other.failed,
+                    underTrust + other.underTrust,
+                    helps + other.helps,
                     disputed + other.disputed,
                     degraded + other.degraded,
                     changes + other.changes,
@@ -79,6 +92,8 @@ final class FailingCommands {
             sim.runFor(600); // The rules for verdicts begin when the leader has heard the release of every member.
             if (flaky.isOn()) {
                 trouble.disputeTrials(load);
+            } else if (releases.beginsWithTrust()) {
+                load.beginHarmlessly();
             }
             workDuringFaults();
             flaky.end();
@@ -93,6 +108,8 @@ final class FailingCommands {
             compareStates();
             return new Report(
                     history.failed.size(),
+                    sim.world.trust.firstFailures(),
+                    trouble.helps(),
                     flaky.disputed(),
                     history.degradations(),
                     trouble.changesDone(),
@@ -126,7 +143,7 @@ final class FailingCommands {
 
     private void workDuringFaults() {
         double troubleChance = random.any(List.of(0.04, 0.1, 0.2));
-        trouble.begin(load::burst);
+        trouble.begin(load);
         for (int i = releases.hasMigration() ? 2 * STEPS : STEPS; i > 0; i--) {
             load.step();
             if (random.chance(troubleChance)) {
@@ -162,8 +179,14 @@ final class FailingCommands {
                 sim.names().forEach(node -> load.read(node, Consistency.LOCAL));
             }
             runFor(20);
+            begin = helps() ? sim.nowMillis() : begin;
         }
         sim.names().forEach(node -> load.read(node, Consistency.LINEARIZABLE));
+    }
+
+    private boolean helps() {
+        Invariant.check(trouble.helps() < MAX_HELPS, () -> "the advice for a blocked command does not help");
+        return trouble.helpWithBlockedCommand();
     }
 
     private static boolean isDecided(CompletableFuture<Outcome<Integer>> sent) {
@@ -190,6 +213,7 @@ final class FailingCommands {
             Invariant.check(sim.nowMillis() < end, () -> "the members " + members() + " do not come to rest");
             long decided = sim.decided();
             runFor(60);
+            end = helps() ? sim.nowMillis() + QUIET_MILLIS : end;
             for (String node : degraded()) {
                 Invariant.check(corrected.add(node), () -> node + " is degraded with the correction");
                 trouble.correct(node);

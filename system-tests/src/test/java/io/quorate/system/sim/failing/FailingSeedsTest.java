@@ -30,6 +30,8 @@ class FailingSeedsTest {
                 .orElseThrow();
         System.out.println(protocol + ": " + SEEDS + " runs, " + all);
         assertThat(all.failed()).isGreaterThanOrEqualTo(SEEDS / 2);
+        assertThat(all.underTrust()).isGreaterThanOrEqualTo(SEEDS / 5);
+        assertThat(all.helps()).isGreaterThanOrEqualTo(SEEDS / 100);
         assertThat(all.disputed()).isGreaterThanOrEqualTo(SEEDS / 10);
     }
 

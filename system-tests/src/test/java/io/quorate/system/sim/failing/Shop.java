@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /** An application whose commands write, set a timer, and then throw in some releases. Its state lists all effects. */
@@ -50,13 +51,17 @@ public final class Shop {
     /** Gets the name of each command or migration that the release can handle in a trial, and may throw. */
     private final Consumer<String> inTrial;
 
+    /** Gets the index of each command or migration whose effect this process may show. */
+    private final LongConsumer shown;
+
     public Shop(Release release) {
-        this(release, name -> {});
+        this(release, name -> {}, index -> {});
     }
 
-    private Shop(Release release, Consumer<String> inTrial) {
+    private Shop(Release release, Consumer<String> inTrial, LongConsumer shown) {
         this.release = release;
         this.inTrial = inTrial;
+        this.shown = shown;
     }
 
     private void check(String name, Context context) {
@@ -67,6 +72,8 @@ public final class Shop {
             if (!isConfirmed.get()) {
                 inTrial.accept(name);
             }
+            long index = context.index();
+            trial.whenConfirmed(() -> shown.accept(index));
         }
     }
 
@@ -153,7 +160,11 @@ public final class Shop {
     }
 
     static StateMachine<Shop> plain(Release release, boolean isStored, Consumer<String> inTrial) {
-        Supplier<Shop> shops = () -> new Shop(release, inTrial);
+        return plain(release, isStored, inTrial, index -> {});
+    }
+
+    static StateMachine<Shop> plain(Release release, boolean isStored, Consumer<String> inTrial, LongConsumer shown) {
+        Supplier<Shop> shops = () -> new Shop(release, inTrial, shown);
         StateMachine<Shop> empty = isStored
                 ? StateMachine.stored(directory -> new ShopStore(directory, shops.get()))
                 : StateMachine.of(shops).snapshots(format(shops));

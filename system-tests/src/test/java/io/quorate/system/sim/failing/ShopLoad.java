@@ -32,6 +32,9 @@ final class ShopLoad {
     private int number;
     private long lastRetry;
 
+    /** The number of the first command of {@link #step} that may throw. */
+    private long firstHarmful;
+
     ShopLoad(ShopCluster cluster, ShopHistory history, Client<Shop> remote) {
         this.cluster = cluster;
         this.sim = cluster.sim;
@@ -40,6 +43,11 @@ final class ShopLoad {
         random = Randomness.of(sim.world.setup.seed(), "shop load");
         prefixes = random.any(MIXES);
         subscribe("the remote client", remote, 0, () -> true);
+    }
+
+    /** Lets the first failure come at a random moment of the run. */
+    void beginHarmlessly() {
+        firstHarmful = number + random.below(80);
     }
 
     /** Subscribes to a process that has just started. */
@@ -91,6 +99,11 @@ final class ShopLoad {
         }
     }
 
+    /** Proposes a command that throws until the correction. */
+    CompletableFuture<Outcome<Integer>> proposeBuggy(String node) {
+        return propose(node, "bug" + ++number);
+    }
+
     /** Proposes a command that works in every release. */
     CompletableFuture<Outcome<Integer>> proposeGood(String node) {
         return propose(node, "put" + ++number);
@@ -103,7 +116,7 @@ final class ShopLoad {
     }
 
     private String name() {
-        String name = random.any(prefixes) + ++number;
+        String name = (number < firstHarmful ? "put" : random.any(prefixes)) + ++number;
         return random.chance(0.15) ? name + "+" + name() : name;
     }
 

@@ -8,9 +8,11 @@ import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.spi.support.Randomness;
 import io.quorate.system.sim.Hang;
 import io.quorate.testkit.internal.life.Ailment;
+import io.quorate.testkit.internal.life.BlockedCommand;
 import io.quorate.testkit.internal.life.SimMachines;
 import io.quorate.testkit.sim.Ledger;
 import io.quorate.testkit.sim.SimCluster;
+import io.quorate.testkit.sim.SimNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +52,7 @@ final class ShopTrouble {
     private int restarting;
     private int changes;
     private int changesDone;
+    private int helps;
 
     /** {@code started} gets each node after the start of its process. */
     ShopTrouble(ShopCluster cluster, ShopReleases releases, Consumer<String> started) {
@@ -65,16 +68,31 @@ final class ShopTrouble {
         sim.world.atSetUp = node -> node.install(releases.of(node.id.text()));
     }
 
-    /** Begins many runs with an upgrade, so that the releases disagree for long. {@code burst} sends commands through a node. */
-    void begin(Consumer<String> burst) {
+    /** Begins many runs with an upgrade, so that the releases disagree for long. */
+    void begin(ShopLoad load) {
         if (releases.hasMigration()) {
             roll();
             kinds.add(rolling);
+        } else if (releases.beginsWithTrust() && random.chance(0.4)) {
+            loseTheOnlyWitness(load);
         } else if (random.chance(0.2)) {
-            outvoteACorrection(burst);
+            outvoteACorrection(load::burst);
         } else if (random.chance(0.4)) {
             upgrade(random.any(sim.names()));
         }
+    }
+
+    /** Kills the only corrected node as soon as it has acknowledged a command that throws on all others. */
+    private void loseTheOnlyWitness(ShopLoad load) {
+        String node = random.any(sim.names());
+        correct(node);
+        cluster.untilAllServe();
+        sim.runFor(random.below(1_500));
+        var answer = load.proposeBuggy(node);
+        sim.runUntil(answer::isDone, 2_500);
+        note("killed " + node + " after its answer");
+        sim.crash(node);
+        later(random.between(1, 3_000), () -> start(node));
     }
 
     /** Lets commands fail while the leader does not hear the only corrected node, and kills the leader at the first answer. */
@@ -366,6 +384,42 @@ final class ShopTrouble {
         releases.installCorrection(node);
         sim.crash(node);
         start(node);
+    }
+
+    /**
+     * Does what the leader's health asks for, if a trusted process is lost. Skips a command only if no process has shown it.
+     *
+     * @return true if the operator had to act
+     */
+    boolean helpWithBlockedCommand() {
+        List<SimNode> all = sim.names().stream().map(sim::node).toList();
+        Optional<BlockedCommand> blocked = all.stream()
+                .filter(node -> !isVictim(node))
+                .flatMap(node -> BlockedCommand.on(sim, node, all, this::isVictim).stream())
+                .findFirst();
+        blocked.ifPresent(command -> {
+            helps++;
+            String leader = command.leader().id.text();
+            List<SimNode> running = command.stillRunning(sim, all);
+            note(leader + " waits for " + command.lost());
+            if (releases.wasShown(command.index())) {
+                correct(leader);
+            } else if (running.isEmpty()) {
+                note("skip " + command.index() + ": " + command.skip(sim));
+            } else {
+                running.forEach(node -> keepDown(node.id.text()));
+            }
+        });
+        return blocked.isPresent();
+    }
+
+    private boolean isVictim(SimNode node) {
+        return victim.equals(Optional.of(node.id.text()));
+    }
+
+    /** Counts the operator's steps for blocked commands. */
+    int helps() {
+        return helps;
     }
 
     /** True if no node is still closing. */
