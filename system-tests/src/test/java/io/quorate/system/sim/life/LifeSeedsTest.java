@@ -36,13 +36,20 @@ class LifeSeedsTest {
     @Timeout(value = 2, unit = TimeUnit.HOURS)
     void everythingMeetsWithoutAViolation() {
         int seeds = Level.seeds(1, 4, MANY);
-        List<String> first = search("omnipaxos", "all", FROM, seeds).missing();
-        List<String> second = search("raft", "all", FROM + seeds, seeds).missing();
+        Reach first = search("omnipaxos", "all", FROM, seeds);
+        Reach second = search("raft", "all", FROM + seeds, seeds);
 
         if (seeds >= MANY) {
-            assertThat(first.stream().filter(second::contains))
+            assertThat(first.missing().stream().filter(second.missing()::contains))
                     .as("pairs that have never met")
                     .isEmpty();
+            assertThat(List.of(first, second))
+                    .allSatisfy(reach -> assertThat(reach.situations())
+                            .containsKeys(
+                                    "first failure under trust",
+                                    "blocked command skipped",
+                                    "blocked command corrected",
+                                    "advice to correct"));
         }
     }
 
@@ -50,7 +57,7 @@ class LifeSeedsTest {
     @ValueSource(strings = {"omnipaxos", "raft"})
     void aSmallestQuorumServesAndAcceptsANewNode(String protocol) {
         Reach reach = search(protocol, "members", FROM, Level.seeds(1, 4, 200));
-        assertThat(reach.situations()).containsKey("change Done");
+        assertThat(reach.situations()).containsKeys("change Done", "all trusted at the end");
     }
 
     @ParameterizedTest

@@ -9,8 +9,9 @@
  * <dl>
  *   <dt>The service
  *   <dd>State in memory or stored, small or large; three releases, with new types and with migrations, one of which throws;
- *       commands that throw; timers; three classes of events with short retentions; a part with shared lists, and
- *       {@code coordination} within it; tight limits; a cluster that has grown from one node.
+ *       commands that throw, always or until a correction, often for the first time just before a fault or a restart; {@code
+ *       failingAlone()} in all releases, only in the first, or in none; timers; three classes of events with short retentions; a
+ *       part with shared lists, and {@code coordination} within it; tight limits; a cluster that has grown from one node.
  *   <dt>Its users
  *   <dd>Local and remote clients of each release; sessions with tokens; slow queries; watches; reports; subscribers; event
  *       consumers, which pause and resume in another process; lock holders; a caller that sends three times too much.
@@ -33,6 +34,11 @@
  *   <li>After each step: every change has ended, and every current member decides a command. A change without trouble succeeds.
  *   <li>Without a fault or the autopilot: every operator step succeeds at its first attempt, raises no false health state, and
  *       pauses no write for 3 s. Migrations, disasters and restarts of a voter that the quorum needs may pause writes.
+ *   <li>For a command that throws: if its caller is told that it has failed or was dropped, no process ever shows it. If any
+ *       process has shown it, it never fails. The operator restarts a replica that has thrown at a success, with the correction.
+ *   <li>The operator helps such a command to end only if the leader's health names a trusted process that has really ended, or is
+ *       absent. No member may report {@code SERVING} after 5 s of that. The operator rolls out the correction, or runs {@code
+ *       admin skip} if no process has shown the command.
  *   <li>Beside a half-alive member: the other members serve without help, including during the next steps.
  *   <li>Beside a slow or degraded member, under a load that the others can carry: after at most 15 s, their commands are decided
  *       within a second, and no timer is more than a second late. No operator helps, and the leader changes at most three times.
@@ -52,7 +58,8 @@
  *   <li>For each consumer: it gets exactly the events that the commands have reported to {@code EventOracle}, in order. It is told
  *       of a loss only beyond the retention or after lost history.
  *   <li>At the end: each call has ended, the answers are linearizable, all timers have fired, each consumer has caught up, the
- *       states are equal, and the autopilot is idle.
+ *       states are equal, and the autopilot is idle. Once the processes that have thrown are restarted, the log trusts all members'
+ *       processes again, unless a release calls {@code failingAlone()}.
  * </ul>
  */
 package io.quorate.testkit.internal.life;
