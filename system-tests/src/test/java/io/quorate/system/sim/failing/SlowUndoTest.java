@@ -7,6 +7,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.StateMachine;
+import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.system.sim.Hang;
 import io.quorate.system.sim.failing.Shop.Put;
 import io.quorate.system.sim.failing.Shop.Release;
@@ -130,6 +131,45 @@ class SlowUndoTest {
         cluster.untilAllServe();
         hang.accept(leader);
         assertThat(detailOnceBusy(leader)).contains("a read or a snapshot");
+    }
+
+    @Test
+    void aLeaderThatHangsInAnUndoPassesOverAnOlderVoterThatNeedsItsSnapshot() {
+        StateMachine<Shop> machine = Shop.plain(Release.FIXED, true).failingAlone();
+        SimSetup setup = SimSetup.of(Quorate.with().protocol("raft"), 1);
+        cluster = new ShopCluster(
+                setup.withSnapshots(new SnapshotPolicy(5, 1 << 20, 1, 1, 1 << 20, 10, 1 << 20), setup.transfers()),
+                machine);
+        String oldest = cluster.leader();
+        roll(machine, cluster.sim.others(oldest));
+        cluster.sim.runFor(2_100); // The leader now tries undecided entries.
+        cluster.sim.isolate(oldest);
+        var unused = cluster.replica(oldest).propose(new Put("undone"));
+        cluster.sim.runFor(500);
+        Hang.applier(cluster.sim.node(oldest), 1_400_000); // The others learn only of an undo that takes time.
+        cluster.sim.runFor(1_500);
+        String leader = cluster.leader();
+        for (int i = 0; i < 50; i++) {
+            cluster.result(cluster.replica(leader).propose(new Put("put" + i)));
+        }
+        cluster.sim.runFor(1_200);
+        assertThat(cluster.replica(leader).status().base())
+                .isGreaterThan(cluster.replica(oldest).status().last());
+
+        cluster.sim.world.atTurn = node -> {
+            if (node.id.text().equals(leader) && node.life().orElseThrow().hasThrown()) {
+                Hang.applier(node, 60_000_000);
+            }
+        };
+        unused = cluster.replica(leader).propose(new Put("bad"));
+        cluster.sim.runFor(100);
+        cluster.sim.heal();
+        String youngest = cluster.sim.others(leader, oldest).get(0);
+        unused = cluster.replica(youngest).propose(new Put("waits"));
+        cluster.sim.runFor(7_000);
+
+        assertThat(cluster.health(leader).state()).isEqualTo(Health.State.STATE_MACHINE_BUSY);
+        assertThat(cluster.leader()).isEqualTo(youngest);
     }
 
     private String detailOnceBusy(String node) {
