@@ -180,7 +180,7 @@ public final class ApplyFailure extends RuntimeException {
                         index,
                         "the switch at index " + index + " cannot be read: ",
                         Guard.reason(cause),
-                        "; upgrade this node to the release that runs on the other nodes. If it has that one, start it again",
+                        "; upgrade this node to the release that runs on the other nodes",
                         cause)
                 .ofEntry("");
     }

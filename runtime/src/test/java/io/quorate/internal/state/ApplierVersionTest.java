@@ -101,7 +101,7 @@ class ApplierVersionTest {
                 .isInstanceOf(ApplyFailure.class)
                 .hasMessage("the switch at index 1 cannot be read: the cluster uses version 2 of the"
                         + " application, but this release has version 1; upgrade this node to the release that runs"
-                        + " on the other nodes. If it has that one, start it again");
+                        + " on the other nodes");
     }
 
     @Test

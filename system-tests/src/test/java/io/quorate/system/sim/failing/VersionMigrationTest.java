@@ -176,7 +176,7 @@ class VersionMigrationTest {
     }
 
     @Test
-    void aNewNodeWithTheEarlierReleasePassesAFailedSwitchWithOneRestart() {
+    void aNewNodeWithTheEarlierReleasePassesAFailedSwitch() {
         startWithData();
         cluster.done(cluster.replica("n1").snapshot());
         roll(second(Release.BUGGY), "n1", "n2", "n3");
@@ -185,9 +185,7 @@ class VersionMigrationTest {
 
         cluster.sim.join("n4");
         cluster.replica("n1").addLearner(NodeId.of("n4"), false);
-        cluster.until("the failed switch", () -> cluster.is("n4", State.DEGRADED));
-        assertThat(cluster.health("n4").detail()).contains("start it again");
-        cluster.upgrade("n4", first());
+        cluster.untilServing("n4");
         cluster.result(cluster.replica("n1").propose(new Put("later")));
         assertViews("created", "old", "later");
     }
