@@ -3,13 +3,13 @@ package io.quorate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.quorate.api.StateMachine;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.Consistency;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus.Health.State;
 import io.quorate.api.StartException;
+import io.quorate.api.StateMachine;
 import io.quorate.internal.config.ConfCase;
 import io.quorate.internal.config.FakePlugin;
 import io.quorate.internal.config.NoTransport;
@@ -79,7 +79,8 @@ class QuorateTest extends ConfCase {
                     .failsWithin(10, TimeUnit.SECONDS)
                     .withThrowableThat()
                     .withCauseInstanceOf(CommandFailedException.class);
-            assertThat(replica.propose(new Add(1)).get(10, TimeUnit.SECONDS).orThrow()).isEqualTo(1L);
+            assertThat(replica.propose(new Add(1)).get(10, TimeUnit.SECONDS).orThrow())
+                    .isEqualTo(1L);
         }
     }
 

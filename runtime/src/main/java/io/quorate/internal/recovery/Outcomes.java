@@ -63,8 +63,9 @@ final class Outcomes {
         } else if (own instanceof Verdict verdict) {
             if (index <= source.decided) {
                 noteDecided(verdict);
-            } else if (trustAt(verdict.index()).isEmpty() || verdict.failure().isPresent()) {
-                // Before the marker, nothing else shows that an entry waits for a verdict.
+            } else if (trusts.isEmpty() || verdict.failure().isPresent()) {
+                // Before the marker, nothing else shows that an entry waits for a verdict. After a trust entry, a
+                // success may follow long after the answers to its command and to later ones.
                 settled = Math.min(settled, verdict.index() - 1);
             }
         }
@@ -147,9 +148,8 @@ final class Outcomes {
             }
         });
         if (marker < cut.index()) {
-            // Only the first verdict on an entry counts, so this one overrules no failure. The copy tries the later
-            // commands of
-            // trusted processes itself, because the last one may have thrown.
+            // Only the first verdict on an entry counts, so this one overrules no failure. The copy tries the
+            // later commands of trusted processes itself, because the last one may have thrown.
             boolean wereTrusted = trustAt(cut.index()).isPresent();
             rulings.add(Verdict.applied(wereTrusted ? Math.min(judged, cut.index()) : cut.index())
                     .encode());

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.Quorate;
 import io.quorate.api.Client;
 import io.quorate.api.Command;
+import io.quorate.api.CommandFailedException;
 import io.quorate.api.Context;
+import io.quorate.api.EntryKind;
 import io.quorate.api.Replica;
+import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.StateMachine;
 import io.quorate.client.Clients;
 import io.quorate.internal.admin.BackupFile;
@@ -16,6 +19,9 @@ import io.quorate.internal.data.CommandFailure;
 import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.data.SystemEntry.Refusal;
 import io.quorate.internal.data.SystemEntry.Verdict;
+import io.quorate.internal.data.Trust;
+import io.quorate.internal.data.Trust.Rule;
+import io.quorate.internal.format.Application;
 import io.quorate.internal.recovery.LogExcerpt;
 import io.quorate.internal.recovery.RestorePoint;
 import io.quorate.internal.recovery.RestoredDirectory;
@@ -52,11 +58,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class PointInTimeTest {
     private static final String HOLD = "hold-timers = true, max-application-version = 1";
+    private static final String THROWS = "!";
     private static final StateMachine<Shelf> MACHINE = StateMachine.of(Shelf::new)
             .command(1, Put.class)
             .command(2, Clear.class)
-            .value(3, Stamp.class)
-            .failingAlone();
+            .value(3, Stamp.class);
 
     @TempDir
     private Path directory;
@@ -64,6 +70,9 @@ class PointInTimeTest {
     private final String address = FreePorts.address();
     private final String addressOfCopy = FreePorts.address();
     private int files;
+    private StateMachine<Shelf> machine = MACHINE;
+    private Origin proposer;
+    private long sequence;
 
     static final class Shelf {
         String items = "";
@@ -75,6 +84,9 @@ class PointInTimeTest {
         @Override
         public Stamp apply(Shelf shelf, Context context) {
             shelf.items += item.strip();
+            if (item.equals(THROWS)) {
+                throw new IllegalArgumentException("a defect");
+            }
             return new Stamp(context.index(), context.date());
         }
     }
@@ -217,51 +229,197 @@ class PointInTimeTest {
     @ParameterizedTest
     @ValueSource(strings = {"refusal", "drop", "failure"})
     void aCommandNeedsItsVerdictAndKeepsIt(String kind) throws IOException {
-        Path shop = file("shop", "");
-        long model;
-        try (Replica<Shelf> node = startAndBackUp(shop)) {
-            model = put(node, "b").index();
-        }
-        EntryBlock entry = NodeLog.read(Main.commandLine(), shop, node -> {
-            StorageRecovery.recover(node.storage());
-            return node.storage().read(model, model, 1);
-        });
-        ProposalId id = entry.proposal(0).orElseThrow();
-        Origin origin = new Origin(id.origin(), id.start());
-        byte[] command = new byte[entry.payload(0).remaining()];
-        entry.payload(0).get(command);
-        long open = appendDecided(shop, new EntryBlock.Builder().add(origin, entry.sequence(0) + 1, command));
-        Path copy = file("copy", "");
-        assertThat(restore(ExitCode.UNUSABLE, shop, open, copy)).contains("to index " + (open - 1));
+        machine = MACHINE.failingAlone();
+        Path shop = stoppedShop();
+        long open = appendDecided(shop, entries("b"));
+        assertEndsBefore(shop, open);
 
-        byte[] ruling = switch (kind) {
-            case "refusal" -> new Refusal(open, open, Caller.of(origin)).encode();
-            case "drop" -> new SystemEntry.Drop(List.of(open)).encode();
-            default ->
-                Verdict.failed(1, new CommandFailure(open, "the command", "a defect", ""))
-                        .encode();
+        Object ruling = switch (kind) {
+            case "refusal" -> new Refusal(open, open, Caller.of(proposer));
+            case "drop" -> new SystemEntry.Drop(List.of(open));
+            default -> failure(open);
         };
-        appendDecided(
-                shop,
-                new EntryBlock.Builder()
-                        .addOfSession(origin, SystemEntry.OF_LEADER, ruling)
-                        .addOfSession(
-                                origin,
-                                SystemEntry.OF_LEADER,
-                                Verdict.applied(open).encode()));
-        restore(ExitCode.OK, shop, open, copy);
-        assertThat(items(copy)).isEqualTo("ab");
+        appendDecided(shop, entries(ruling, Verdict.applied(open)));
+        assertThat(items(copyOf(shop, open))).isEqualTo("a");
+    }
+
+    @Test
+    void aTrustedCommandNeedsNoVerdictEvenIfTheBackupIsNewerThanTheLastOne() throws IOException {
+        Path shop = stoppedShop();
+        long last = appendDecided(shop, entries("b", "c")) + 1;
+
+        assertThat(items(copyOf(shop, last))).isEqualTo("abc");
+        assertThat(items(copyOf(shop, last - 1))).isEqualTo("ab");
+        assertThat(items(
+                        copyOf(shop, BackupFile.read(backup()).snapshot().mark().index())))
+                .isEqualTo("a");
+    }
+
+    @Test
+    void aDecidedCommandIsOpenOnlyUnderAnEmptyList() throws IOException {
+        Path shop = stoppedShop();
+        long open = appendDecided(shop, entries(new Trust(Rule.FAIL, List.of()), "b")) + 1;
+        assertEndsBefore(shop, open);
+
+        Trust trust = new Trust(Rule.FAIL, List.of(new Trust.Process(proposer.node(), 7)));
+        long trusted = appendDecided(shop, entries(trust, "c")) + 1;
+        assertEndsBefore(shop, open);
+
+        appendDecided(shop, entries(Verdict.applied(open)));
+        assertThat(items(copyOf(shop, trusted))).isEqualTo("abc");
+
+        long stopping = appendDecided(shop, entries(new Trust(Rule.STOP, List.of()), "d")) + 1;
+        assertThat(items(copyOf(shop, stopping))).isEqualTo("abcd");
+    }
+
+    /** The failed command would work in the copy. */
+    @Test
+    void aFailureEmptiesTheList() throws IOException {
+        Path shop = stoppedShop();
+        long failed = appendDecided(shop, entries("b", "c", "d")) + 1;
+        appendDecided(shop, entries(failure(failed)));
+        assertEndsBefore(shop, failed + 1);
+        assertThat(items(copyOf(shop, failed))).isEqualTo("ab");
+
+        appendDecided(shop, entries(Verdict.applied(failed + 1)));
+        assertThat(items(copyOf(shop, failed + 1))).isEqualTo("abd");
+    }
+
+    @Test
+    void anUndecidedVerdictCutsTheLogOnlyIfItIsAFailure() throws IOException {
+        Path shop = file("shop", "");
+        long acknowledged;
+        try (Replica<Shelf> node = startAndBackUp(shop)) {
+            put(node, "b");
+            acknowledged = put(node, "c").index();
+            put(node, "stores the decided index");
+        }
+        findLastProposal(shop);
+        long inBackup = BackupFile.read(backup()).snapshot().mark().index();
+
+        append(shop, entries(Verdict.applied(inBackup), Verdict.applied(acknowledged - 1)), Map.of());
+        assertThat(items(copyOf(shop, acknowledged))).isEqualTo("abc");
+
+        append(shop, entries(failure(acknowledged)), Map.of());
+        assertEndsBefore(shop, acknowledged);
+    }
+
+    /** The original's process may have answered the command, so the copy cannot let it fail by itself. */
+    @Test
+    void aLastCommandThatThrowsAndHasNoVerdictNeedsAnOperatorOrAnEarlierPoint() throws IOException {
+        Path shop = stoppedShop();
+        long last = appendDecided(shop, entries("b", THROWS)) + 1;
+        assertThat(items(copyOf(shop, last - 1))).isEqualTo("ab");
+
+        try (Replica<Shelf> node = Quorate.start(copyOf(shop, last), machine)) {
+            await(() -> node.health().detail().contains("skip " + last));
+            assertThat(node.health().state()).isNotEqualTo(Health.State.SERVING);
+            run(ExitCode.OK, "admin", "--connect", addressOfCopy, "skip", last, "--yes");
+            await(() -> node.status().canServe());
+            assertThat(items(node)).isEqualTo("ab");
+        }
+    }
+
+    /** The backup names a process that the new cluster has never had. */
+    @Test
+    void aCommandFailsAloneInARestoredCluster() throws IOException {
+        stoppedShop();
+        Path next = file("shop2", "");
+        run(ExitCode.OK, "restore", backup(), "--config", next);
+
+        try (Replica<Shelf> node = Quorate.start(next, machine)) {
+            assertThatThrownBy(() -> put(node, THROWS)).hasCauseInstanceOf(CommandFailedException.class);
+            assertThat(items(node)).isEqualTo("a");
+        }
+    }
+
+    @Test
+    void aRecoveredClusterKeepsTheCommandsWithoutAVerdict() throws IOException {
+        String second = "members.n2 = \"" + FreePorts.address() + "\"";
+        Path shop = file("shop", second);
+        try (Replica<Shelf> lost = Quorate.start(file("shop", second + ", node = n2"), machine);
+                Replica<Shelf> node = start(shop)) {
+            put(lost, "a");
+            assertThat(items(node)).isEqualTo("a");
+        }
+        findLastProposal(shop);
+        append(shop, entries("b", "c"), Map.of());
+
+        run(ExitCode.OK, "recover", "--config", shop, "--yes", "--force");
+        assertThat(items(shop)).isEqualTo("abc");
+    }
+
+    /** Returns the file of a node whose last process was trusted. Its state and its backup have the item "a". */
+    private Path stoppedShop() throws IOException {
+        Path shop = file("shop", "");
+        startAndBackUp(shop).close();
+        findLastProposal(shop);
+        return shop;
+    }
+
+    /** Lets {@link #entries} continue the proposals of a stopped node, because a replica ignores any others. */
+    private void findLastProposal(Path file) throws IOException {
+        try (LogStorage storage =
+                Main.builder(Main.commandLine()).directory(file).storage()) {
+            for (long index = StorageRecovery.recover(storage).log().last(); proposer == null; index--) {
+                EntryBlock entry = storage.read(index, index, 1);
+                if (entry.kind(0) == EntryKind.COMMAND && !entry.isOfSession(0)) {
+                    ProposalId id = entry.proposal(0).orElseThrow();
+                    proposer = new Origin(id.origin(), id.start());
+                    sequence = entry.sequence(0);
+                }
+            }
+        }
+    }
+
+    private Path copyOf(Path shop, long until) throws IOException {
+        Path copy = file("copy", "");
+        restore(ExitCode.OK, shop, until, copy);
+        return copy;
+    }
+
+    private void assertEndsBefore(Path shop, long index) throws IOException {
+        assertThat(restore(ExitCode.UNUSABLE, shop, index, file("copy", ""))).contains("to index " + (index - 1) + " ");
+    }
+
+    private static Verdict failure(long index) {
+        return Verdict.failed(1, new CommandFailure(index, "the command", "a defect", ""));
+    }
+
+    /** Takes trust entries, verdicts, refusals, drops, and the items of commands. */
+    private EntryBlock.Builder entries(Object... all) {
+        EntryBlock.Builder block = new EntryBlock.Builder();
+        for (Object entry : all) {
+            if (entry instanceof String item) {
+                block.add(
+                        proposer,
+                        ++sequence,
+                        new Application<>(machine).commands().encode(new Put(item)));
+            } else if (entry instanceof Refusal refusal) {
+                block.addOfSession(proposer, SystemEntry.OF_LEADER, refusal.encode());
+            } else if (entry instanceof SystemEntry.Drop drop) {
+                block.addOfSession(proposer, SystemEntry.OF_LEADER, drop.encode());
+            } else {
+                byte[] bytes = entry instanceof Trust trust ? trust.encode() : ((Verdict) entry).encode();
+                block.addOfSession(proposer, SystemEntry.OF_LEADER, bytes);
+            }
+        }
+        return block;
     }
 
     /** Returns the index of the first entry. A log without the state of its protocol is decided as a whole. */
     private static long appendDecided(Path file, EntryBlock.Builder entries) throws IOException {
+        return append(file, entries, Map.of(LogWrite.Cell.PROTOCOL, new byte[0]));
+    }
+
+    private static long append(Path file, EntryBlock.Builder entries, Map<LogWrite.Cell, byte[]> cells)
+            throws IOException {
         try (LogStorage storage =
                 Main.builder(Main.commandLine()).directory(file).storage()) {
             EntryRange log = StorageRecovery.recover(storage).log();
             EntryBlock block = entries.build();
             block.stamp(log.round(log.last()));
-            storage.write(new LogWrite(
-                    0, Mark.NONE, log.last() + 1, List.of(block), Map.of(LogWrite.Cell.PROTOCOL, new byte[0])));
+            storage.write(new LogWrite(0, Mark.NONE, log.last() + 1, List.of(block), cells));
             return log.last() + 1;
         }
     }
@@ -343,8 +501,8 @@ class PointInTimeTest {
         return node;
     }
 
-    private static Replica<Shelf> start(Path file) {
-        Replica<Shelf> node = Quorate.start(file, MACHINE);
+    private Replica<Shelf> start(Path file) {
+        Replica<Shelf> node = Quorate.start(file, machine);
         await(() -> node.status().canServe());
         return node;
     }
@@ -357,7 +515,7 @@ class PointInTimeTest {
         return node.read(shelf -> shelf.items).join().orThrow();
     }
 
-    private static String items(Path file) {
+    private String items(Path file) {
         try (Replica<Shelf> node = start(file)) {
             return items(node);
         }
