@@ -81,7 +81,8 @@ class LogDetailsTest {
                                     .doesNotContain("failed", "decided"),
                             line -> assertThat(line).contains("failed=\"java.lang.IllegalStateException: no"),
                             line -> assertThat(line).contains("session=", "sequence=1"));
-            assertThat(run(log(), "--details").out()).contains(" stamp", " verdict on=", " session-opening");
+            assertThat(run(log(), "--details").out())
+                    .contains(" stamp", " verdict on=", " session-opening", " trust nodes=[]");
             assertThat(run(log(), "--command=Put", "--since=" + date, "--until=" + date)
                             .out())
                     .contains("[2J");

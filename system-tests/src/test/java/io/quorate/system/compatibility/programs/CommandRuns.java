@@ -56,10 +56,7 @@ final class CommandRuns {
 
     /** Repeats a command until its answer shows the situation of the title, and lists only that answer. */
     Run until(String title, Predicate<Run> reached, Object... arguments) {
-        List<String> words =
-                new ArrayList<>(List.of(title.replaceAll(" \\(.*", "").split(" ", -1)));
-        Stream.of(arguments).map(Object::toString).forEach(words::add);
-        words.add("--json");
+        List<String> words = words(title, arguments);
         Run run = Awaitility.await(title)
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
@@ -77,6 +74,19 @@ final class CommandRuns {
                 .limit(run.output().lines().count() - 1)
                 .forEach(line -> add("json progress: ", "", JsonParser.parseString(line)));
         return run;
+    }
+
+    /** Runs a command only for its answer, and lists nothing. */
+    Run find(String title, Object... arguments) {
+        return execute(words(title, arguments));
+    }
+
+    private static List<String> words(String title, Object... arguments) {
+        List<String> words =
+                new ArrayList<>(List.of(title.replaceAll(" \\(.*", "").split(" ", -1)));
+        Stream.of(arguments).map(Object::toString).forEach(words::add);
+        words.add("--json");
+        return words;
     }
 
     private static Run execute(List<String> words) {

@@ -105,6 +105,14 @@ final class OperatorTour implements AutoCloseable {
         runs.once("log verify", node);
         runs.once("log entries", node);
         runs.once("log entries (details)", node, "--since=2000-01-01T00:00:00Z", "--count=1");
+        String trust = runs.find("log entries", node, "--details").result().getAsJsonArray("entries").asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .filter(entry -> entry.get("kind").getAsString().equals("trust"))
+                .findFirst()
+                .orElseThrow()
+                .get("index")
+                .getAsString();
+        runs.once("log entries (trust)", node, "--details", "--from=" + trust, "--count=1");
         Path damaged = directory.resolve("tour-n2");
         try (Stream<Path> files = Files.walk(damaged)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

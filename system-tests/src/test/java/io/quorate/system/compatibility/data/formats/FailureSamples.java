@@ -9,6 +9,8 @@ import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.data.SystemEntry.Drop;
 import io.quorate.internal.data.SystemEntry.Refusal;
 import io.quorate.internal.data.SystemEntry.Verdict;
+import io.quorate.internal.data.Trust;
+import io.quorate.internal.data.Trust.Rule;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.messages.FailedAnswers;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
@@ -31,10 +33,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What commands that fail alone leave behind: verdicts, refusals, drops, the marker, snapshots, the remembered rules, and the answer. */
+/** What commands that fail alone leave behind: verdicts, refusals, drops, the marker, trust entries, snapshots, the remembered rules, and the answer. */
 final class FailureSamples {
     private static final Mark END = new Mark(3, 9);
     private static final Mark AFTER_MARKER = new Mark(7, 9);
+    private static final Mark AFTER_TRUST = new Mark(8, 9);
+    private static final Trust TRUST =
+            new Trust(Rule.FAIL, List.of(new Trust.Process(Values.N1, -5), new Trust.Process(Values.N2, 300)));
     private static final StateMachine<StoreSamples.Total> MACHINE =
             StoreSamples.PART.failingAlone().version(2).migration((total, context) -> total.sum++);
 
@@ -68,6 +73,16 @@ final class FailureSamples {
                         applier -> LogSamples.snapshot(applier, AFTER_MARKER),
                         bytes -> load(bytes, AFTER_MARKER),
                         Format.SNAPSHOT_HEAD_WITH_MARKER,
+                        Format.CONFIGURATION),
+                trust("log/trust", TRUST),
+                trust("log/trust-stopping", new Trust(Rule.STOP, List.of())),
+                trust("log/trust-dropping-timers", new Trust(Rule.FAIL_AND_DROP_TIMERS, List.of())),
+                Sample.of(
+                        "snapshot/with-trust",
+                        trusting(),
+                        applier -> LogSamples.snapshot(applier, AFTER_TRUST),
+                        bytes -> load(bytes, AFTER_TRUST),
+                        Format.SNAPSHOT_HEAD_WITH_TRUST,
                         Format.CONFIGURATION),
                 ApplicationSamples.shape("application/shape-with-rules", MACHINE),
                 Sample.of(
@@ -115,8 +130,22 @@ final class FailureSamples {
         return SessionSnapshot.read(new ByteArrayInputStream(bytes));
     }
 
+    private static Sample<Trust> trust(String name, Trust trust) {
+        return Sample.of(name, trust, Trust::encode, bytes -> (Trust) find(bytes));
+    }
+
     private static SystemEntry find(byte[] bytes) {
         return SystemEntry.find(ByteBuffer.wrap(bytes)).orElseThrow();
+    }
+
+    private static Applier trusting() {
+        EntryBlock block = new EntryBlock.Builder()
+                .addOfSession(LogSamples.ORIGIN, SystemEntry.OF_LEADER, TRUST.encode())
+                .build();
+        block.stamp(AFTER_TRUST.round());
+        Applier applier = marked();
+        applier.apply(block);
+        return applier;
     }
 
     /** The marker follows the two failures. Then one command is refused, and another one works. */

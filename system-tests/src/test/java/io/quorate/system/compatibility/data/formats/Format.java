@@ -12,6 +12,7 @@ enum Format {
     SNAPSHOT_HEAD_WITH_FAILURES("io.quorate.internal.state.SnapshotHead", "WITH_FAILURES"),
     SNAPSHOT_HEAD_WITH_MARKER("io.quorate.internal.state.SnapshotHead", "WITH_MARKER"),
     SNAPSHOT_HEAD_WITH_EVENTS("io.quorate.internal.state.SnapshotHead", "WITH_EVENTS"),
+    SNAPSHOT_HEAD_WITH_TRUST("io.quorate.internal.state.SnapshotHead", "WITH_TRUST"),
     EVENTS("io.quorate.internal.format.RetainedEvents", "VERSION"),
     SNAPSHOT_NOTES("io.quorate.internal.format.NotesSection", "VERSION"),
     POSITION("io.quorate.internal.state.StorePosition", "VERSION"),
