@@ -59,13 +59,24 @@ class TypeHistoryTest {
     }
 
     @Test
-    void aRuleCannotBeRemovedFromAReleasedVersion() {
+    void aMigrationCannotBeRemovedFromAReleasedVersion() {
         StateMachine<First> second = StateMachine.of(First::new).version(2);
         StateMachine<First> migrating = second.migration((state, context) -> state.fees++);
         StateMachineCheck.types(migrating.failingAlone(), file);
-        assertRefused(migrating, "failingAlone() of version 2", "removed");
-        assertRefused(migrating.version(3).failingAlone(), "failingAlone() of version 2", "removed");
         assertRefused(second.failingAlone(), "the migration of version 2", "removed");
+    }
+
+    @Test
+    void failingAloneMayBeDroppedAndIsRemembered() throws IOException {
+        StateMachine<First> second = StateMachine.of(First::new).version(2);
+        StateMachineCheck.types(second.failingAlone(), file);
+        List<String> remembered = Files.readAllLines(file);
+
+        StateMachineCheck.types(second, file);
+        assertThat(Files.readAllLines(file)).containsExactlyInAnyOrderElementsOf(remembered);
+        StateMachineCheck.types(second.failingAlone(), file);
+        StateMachineCheck.types(second.version(3).failingAlone(), file);
+        assertRefused(StateMachine.of(First::new).failingAlone().version(3), "failingAlone() of version 1", "added");
     }
 
     private void assertRefused(StateMachine<?> release, String... words) {

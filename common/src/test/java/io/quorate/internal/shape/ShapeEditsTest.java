@@ -99,6 +99,30 @@ class ShapeEditsTest {
     }
 
     @Test
+    void failingAloneMayBeDroppedButNotAddedInAVersionThatIsInUse() {
+        Shape with = shape(machine(Account.class).failingAlone());
+        Shape without = shape(machine(Account.class));
+
+        assertThat(directory(with, without, with, without).failsAloneFrom()).hasValue(2);
+        assertThat(ShapeEdits.ofMember(directory(with), without).isEmpty()).isTrue();
+        refused(directory(without), with, "failingAlone() of version 2", "added");
+        assertThat(ShapeEdits.ofMember(directory(without), with).text()).contains("added");
+    }
+
+    @Test
+    void aReleaseInheritsFailingAloneOnlyForItsOwnVersions() {
+        Shape with = directory(shape(machine(Account.class).failingAlone()));
+
+        Shape inherited = shape(machine(Account.class)).inheriting(with);
+        assertThat(inherited.sharedText().lines())
+                .containsExactlyInAnyOrderElementsOf(with.sharedText().lines().toList());
+        assertThat(shape(StateMachine.of(Holder::new).value(1, Account.class))
+                        .inheriting(with)
+                        .failsAloneFrom())
+                .isEmpty();
+    }
+
+    @Test
     void namesMayChange() {
         record Wallet(long amount, long overdraft) implements Any {}
         enum Side implements Any {
