@@ -28,15 +28,20 @@
  *
  * <ul>
  *   <li>{@code RollingUpgradeTest}, {@code KvUpgradeTest}: the baseline's processes are replaced one by one.
+ *   <li>{@code DroppedFailingAloneTest}: {@code bank} and the tutorial drop {@code failingAlone()}, and new nodes replay their logs.
  *   <li>{@code SwitchToSecretTest}: a baseline cluster without TLS switches to a secret and back, and a secret is rotated,
  *       without a failed write.
  *   <li>{@code SameLogTest}: the current build replays the baseline's log, with the same results and the same state. It
  *       then leads and writes in a mixed cluster, and its node is rolled back. {@code SameSnapshotsTest} compares snapshots.
- *   <li>{@code ReleasedDataTest}: the baseline opens the directories and backups of the current build.
+ *   <li>{@code ReleasedDataTest}: the baseline opens the directories and backups of the current build. It refuses those
+ *       that follow the first trust entry.
  *   <li>{@code ReleasedClientTest}: remote clients work with nodes of the other build.
  *   <li>{@code NewRulesUpgradeTest}, {@code UpgradeDuringChangeTest} (deep): an upgrade also adds a migration and
  *       {@code failingAlone}, or interrupts a membership change.
  * </ul>
+ *
+ * <p>The first trust entry follows the upgrade of the last member, and ends the way back. A test that rolls a node back
+ * therefore leaves one member on the baseline.
  *
  * <p>Most of them run the package {@code data.program}, which is compiled against the baseline. The reading process runs a
  * corrected application, so a build that ignores a verdict applies the command and fails the test.

@@ -6,7 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 
-/** The applications of the package {@code program}. Each has the ledger and coordination. {@link StoredSamples} keeps their names. */
+/** The applications of the package {@code program}. Most have the ledger and coordination. {@link StoredSamples} keeps their names. */
 enum Application {
     LEDGER("Ledger", "", false),
     EVERYDAY("second.Everyday", "everydayValues", false),
@@ -29,7 +29,11 @@ enum Application {
     TABLES("Ledger", "", false),
     /** An application with {@link WrittenEvents}. */
     EVENTS_MEMORY("second.next.Orders", "", false),
-    EVENTS_SQLITE("second.next.Orders$BesideDatabase", "", true);
+    EVENTS_SQLITE("second.next.Orders$BesideDatabase", "", true),
+    /** The applications of {@link DroppedFailingAloneTest}, which have no ledger. */
+    BANK("third.SqlProgram$Bank", "", true),
+    TUTORIAL("third.SqlProgram$Tutorial", "", true),
+    STRICT_SQL("third.SqlProgram$Strict", "", true);
 
     private final String program;
     /** The right that remote clients need for its own commands; empty if it has no such clients. */

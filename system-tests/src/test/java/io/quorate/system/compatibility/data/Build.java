@@ -81,8 +81,17 @@ record Build(String name, Path program, List<Path> libraries, Setup setup) {
         return command;
     }
 
+    /** Returns this build with further classes, which it compiles into a directory. */
+    Build withSources(List<Path> sources, Path directory) throws IOException {
+        compile(sources, libraries, Files.createDirectories(directory));
+        return new Build(
+                name,
+                program,
+                Stream.concat(libraries.stream(), Stream.of(directory)).toList(),
+                setup);
+    }
+
     private static Path compile(Baseline release) {
-        String classPath = joined(release.classPath());
         List<Path> sources = Stream.of(Host.class, NodeProgram.class)
                 .map(main -> MODULE.resolve("src/test/java")
                         .resolve(main.getPackageName().replace('.', '/')))
@@ -94,22 +103,28 @@ record Build(String name, Path program, List<Path> libraries, Setup setup) {
                     MODULE.resolve("src/test/resources/logback-test.xml"),
                     classes.resolve("logback-test.xml"),
                     StandardCopyOption.REPLACE_EXISTING);
-            List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", classPath, "-d", classes.toString()));
+            List<Path> files = new ArrayList<>();
             for (Path directory : sources) {
-                Repository.javaFilesIn(directory).forEach(file -> arguments.add(file.toString()));
+                Repository.javaFilesIn(directory).forEach(files::add);
             }
-            ByteArrayOutputStream errors = new ByteArrayOutputStream();
-            int exitCode =
-                    ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
-            assertThat(exitCode)
-                    .withFailMessage(
-                            "%s must use only the API of release %s:%n%s",
-                            sources, release, errors.toString(StandardCharsets.UTF_8))
-                    .isZero();
+            compile(files, release.classPath(), classes);
             return classes;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static void compile(List<Path> sources, List<Path> classPath, Path classes) {
+        List<String> arguments =
+                new ArrayList<>(List.of("-proc:none", "-cp", joined(classPath), "-d", classes.toString()));
+        sources.forEach(source -> arguments.add(source.toString()));
+        ByteArrayOutputStream errors = new ByteArrayOutputStream();
+        int exitCode = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
+        assertThat(exitCode)
+                .withFailMessage(
+                        "The sources for %s must use only the API of that release:%n%s",
+                        classes, errors.toString(StandardCharsets.UTF_8))
+                .isZero();
     }
 
     private static String joined(List<Path> classPath) {

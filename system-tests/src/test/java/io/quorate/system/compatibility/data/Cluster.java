@@ -88,6 +88,40 @@ record Cluster(String name, String protocol, Application application, List<Node>
         process.ask(node(number).admin("backup", backup().toString()));
     }
 
+    /** True if the state of n1 contains a trust entry, which ends the way back. Takes a backup to find out. */
+    boolean hasTrustEntry() throws IOException {
+        Path file = parent().resolve(name + ".probe");
+        node(1).host().ask(node(1).admin("backup", file.toString(), "--force"));
+        return StoredHead.ofBackup(file).format() >= StoredHead.WITH_TRUST;
+    }
+
+    void awaitTrustEntry() {
+        node(1).await("has a trust entry").until(this::hasTrustEntry);
+    }
+
+    /** Starts a node with an empty directory and the other settings of n1, and makes it a learner. */
+    Cluster withLearner(HostProcess process) {
+        Node first = node(1);
+        String next = "n" + (nodes.size() + 1);
+        String address = newAddress();
+        String settings = first.settings()
+                        .replace(
+                                first.directory().toString(),
+                                first.directory().resolveSibling(next).toString())
+                + "quorate { node = " + next + ", address = \"" + address + "\" }\n";
+        Node learner = new Node(next, address, first.file().resolveSibling(next + ".conf"), settings, application);
+        learner.start(process);
+        // The command fails until the members have heard the new node.
+        first.await("adds " + next)
+                .ignoreException(AssertionError.class)
+                .until(() -> !first.host().ask(first.admin("add-learner", next)).isEmpty());
+        return new Cluster(
+                name,
+                protocol,
+                application,
+                Stream.concat(nodes.stream(), Stream.of(learner)).toList());
+    }
+
     /** Restores the backup as another cluster, and starts nothing. */
     Cluster restore(HostProcess process) throws IOException {
         Cluster restored = create(parent(), "restored-" + name, protocol, application, "");

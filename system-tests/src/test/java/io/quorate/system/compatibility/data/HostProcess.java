@@ -23,6 +23,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** A running {@link Host}. The directory of its log is also its home. Any thread may send requests. */
 final class HostProcess implements AutoCloseable {
@@ -36,6 +38,7 @@ final class HostProcess implements AutoCloseable {
     private final AtomicLong numbers = new AtomicLong();
     private final Map<String, CompletableFuture<String>> open = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> listening;
+    private volatile Function<Node, HostProcess> hosts = node -> this;
 
     HostProcess(Build build, Path log) throws IOException {
         this(build, log, Map.of());
@@ -54,6 +57,15 @@ final class HostProcess implements AutoCloseable {
 
     Build build() {
         return build;
+    }
+
+    /** Passes the starts of some nodes on to another process. One member that runs the baseline keeps the way back open. */
+    void leave(Predicate<Node> nodes, HostProcess other) {
+        hosts = node -> nodes.test(node) ? other : this;
+    }
+
+    HostProcess hostOf(Node node) {
+        return hosts.apply(node);
     }
 
     /** Sends a request. The future fails if the operation fails, or if the process ends first. */

@@ -143,7 +143,8 @@ final class Node implements Caller {
     }
 
     /** Starts another release of the application, by the name of its class below the package {@code program}. */
-    void start(HostProcess process, String program) {
+    void start(HostProcess wanted, String program) {
+        HostProcess process = wanted.hostOf(this);
         process.ask(words("start", program));
         host = process;
     }
@@ -157,6 +158,13 @@ final class Node implements Caller {
     void restart() {
         stop();
         start(host);
+    }
+
+    /** Closes the replica, and waits until it serves in another process. */
+    void moveTo(HostProcess process) {
+        stop();
+        start(process);
+        assertServes();
     }
 
     /** Returns the output of {@code admin status}, in the build of this node. */

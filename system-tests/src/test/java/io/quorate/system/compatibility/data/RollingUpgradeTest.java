@@ -2,8 +2,10 @@ package io.quorate.system.compatibility.data;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.system.compatibility.Baseline;
+import io.quorate.system.compatibility.data.program.Host;
 import io.quorate.system.sim.Level;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +28,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Three processes of the baseline serve under load. The present build replaces them one by one, and is then rolled back.
+ * Three processes of the baseline serve under load. The present build replaces them one by one. It is rolled back before the
+ * last node, whose upgrade ends the way back.
  * After each step, {@code admin check} must agree. Each process runs one node of a cluster for each protocol, because
  * starting a JVM takes most of the time.
  */
@@ -34,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Order(1)
 class RollingUpgradeTest {
     private static final List<Integer> NUMBERS = List.of(1, 2, 3);
+    private static final String STILL_STOPS = "a command that throws still stops all replicas";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -61,8 +65,9 @@ class RollingUpgradeTest {
     void aClusterUnderLoadIsUpgradedNodeByNodeAndLosesNoWrite(Application application, String transport)
             throws IOException {
         Build release = Build.of(Baseline.newest());
-        List<HostProcess> old = launch(release);
-        List<HostProcess> upgraded = launch(release.upgraded());
+        List<HostProcess> old = launch(release, "");
+        // One of the two clusters drops failingAlone() in the same upgrade, if its application has the call.
+        List<HostProcess> upgraded = launch(release.upgraded(), Cluster.PROTOCOLS.get(application.ordinal() % 2));
         warmUp(upgraded);
         startClusters(old, application, transport);
 
@@ -83,26 +88,40 @@ class RollingUpgradeTest {
         start(3, old.get(2));
         serveUnder(3);
 
-        clusters.keySet().forEach(cluster -> cluster.node(3).stop());
-        old.get(2).kill();
-        start(3, upgraded.get(2));
-        serveUnder(3);
+        for (Cluster cluster : clusters.keySet()) {
+            assertThat(cluster.hasTrustEntry())
+                    .as("a trust entry beside the release")
+                    .isFalse();
+            assertThat(cluster.node(1).adminStatus().contains(STILL_STOPS)).isEqualTo(!application.failsAlone());
+        }
+
+        // The upgraded nodes are killed, and return to the release in the process of n3.
+        for (int number : List.of(1, 2)) {
+            upgraded.get(number - 1).kill();
+            start(number, old.get(2));
+            serveUnder(3);
+        }
+
+        // The second attempt reaches all nodes.
+        for (int number : NUMBERS) {
+            clusters.keySet().forEach(cluster -> cluster.node(number).moveTo(upgraded.get(2)));
+        }
+        clusters.keySet().forEach(RollingUpgradeTest::assertACommandFailsAlone);
+        serveUnder(1);
+
         assertNoMessageWasSkipped(release);
-        rollBack(release, upgraded);
         assertNoMessageWasSkipped(release.upgraded());
         clusters.forEach(RollingUpgradeTest::assertEachWriteIsAppliedOnce);
     }
 
-    /** One process of the release takes the place of each node in turn. */
-    private void rollBack(Build release, List<HostProcess> upgraded) throws IOException {
-        HostProcess host = new HostProcess(release, log(release, 1));
-        processes.add(host);
-        for (int number : NUMBERS) {
-            upgraded.get(number - 1).kill();
-            start(number, host);
-            serveUnder(3);
+    private static void assertACommandFailsAlone(Cluster cluster) {
+        cluster.awaitTrustEntry();
+        assertThat(cluster.node(1).adminStatus()).doesNotContain(STILL_STOPS);
+        assertThatThrownBy(() -> cluster.node(2).ask("append", "once.throws"))
+                .hasMessageContainingAll("CommandFailedException", "a bug in once.throws");
+        for (Node node : cluster.nodes()) {
+            assertThat(node.lines()).extracting(Line::name).doesNotContain("once.throws");
         }
-        assertNoMessageWasSkipped(release);
     }
 
     private void assertNoMessageWasSkipped(Build build) {
@@ -115,10 +134,11 @@ class RollingUpgradeTest {
     }
 
     /** Starts three processes, which run no replica yet. */
-    private List<HostProcess> launch(Build build) throws IOException {
+    private List<HostProcess> launch(Build build, String withoutFailingAlone) throws IOException {
         int first = processes.size();
         for (int number = 1; number <= 3; number++) {
-            processes.add(new HostProcess(build, log(build, number)));
+            processes.add(new HostProcess(
+                    build, log(build, number), Map.of(Host.WITHOUT_FAILING_ALONE, withoutFailingAlone)));
         }
         List<HostProcess> launched = List.copyOf(processes.subList(first, processes.size()));
         launched.forEach(process -> process.assertRuns(build));

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.system.compatibility.Baseline;
+import io.quorate.system.compatibility.data.program.Host;
 import io.quorate.system.sim.Level;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -27,6 +29,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ResourceLock(Cluster.MANY)
 @Order(2)
 class SameLogTest {
+    /** This application's release for the present build has dropped the call. */
+    private static final Map<String, String> DROPS_FAILING_ALONE =
+            Map.of(Host.WITHOUT_FAILING_ALONE, Application.FAILING_SQLITE.toString());
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
@@ -39,7 +45,8 @@ class SameLogTest {
     void aLogGivesTheSameCommandsAndTheSameStateInBothBuilds(String protocol) throws IOException {
         Build release = Build.of(Baseline.newest());
         try (HostProcess old = new HostProcess(release, directory.resolve("release.log"));
-                HostProcess present = new HostProcess(release.upgraded(), directory.resolve("present.log"))) {
+                HostProcess present =
+                        new HostProcess(release.upgraded(), directory.resolve("present.log"), DROPS_FAILING_ALONE)) {
             old.assertRuns(release);
             present.assertRuns(release.upgraded());
             Parallel.forEach(applications(), application -> {
@@ -78,6 +85,28 @@ class SameLogTest {
         rollBack(cluster, old);
         written.assertIsIn(cluster.node(3));
         written.assertSessionContinues(cluster, cluster.node(3));
+        if (cluster.application() == Application.SQLITE) {
+            replayAfterTrustEntry(cluster, present);
+            written.assertIsIn(cluster.node(3));
+        }
+    }
+
+    /** The SQL rules change at the first trust entry. The earlier commands have stored NaN as {@code NULL}, and a new one fails. */
+    private static void replayAfterTrustEntry(Cluster cluster, HostProcess present) throws IOException {
+        cluster.nodes().forEach(node -> node.moveTo(present));
+        cluster.awaitTrustEntry();
+        Node third = cluster.node(3);
+        assertThatThrownBy(() -> third.ask("bind", "a")).hasMessageContainingAll("CommandFailedException", "NaN");
+        WholeLog.discardState(cluster);
+        third.start(present);
+        third.assertServes();
+        assertThat(third.status().base())
+                .as("the beginning of the replayed log")
+                .isZero();
+        assertThat(third.ask("select", "select typeof(r) from a_loose where rowid between 6 and 8"))
+                .as("the types of 2.0, NaN and infinity")
+                .isEqualTo("[real, null, real]");
+        cluster.assertStatesAreEqual(present, 1);
     }
 
     /** At the replay, the present process has a corrected application, so only the verdicts let it skip most entries. */

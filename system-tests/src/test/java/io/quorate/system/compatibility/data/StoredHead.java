@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  */
 record StoredHead(long format, long index) {
     static final int WITH_MARKER = 8;
+    static final int WITH_TRUST = 10;
 
     private static final int HEADER_OF_SNAPSHOT_FILE = 64;
 

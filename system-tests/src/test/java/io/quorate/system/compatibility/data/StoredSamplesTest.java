@@ -3,10 +3,12 @@ package io.quorate.system.compatibility.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.ShortDirectory;
+import io.quorate.system.compatibility.data.program.Host;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -120,6 +122,17 @@ class StoredSamplesTest {
     @Test
     void eventsAndSharedObjectsOpen() throws IOException {
         assertOpen(unpack("0.10.0", "events-memory-raft", "events-sqlite-omnipaxos"));
+    }
+
+    /** The failed commands and timers would work in this release. */
+    @Test
+    void aReleaseWithoutFailingAloneOpensTheDataOfOneWithTheCall() throws IOException {
+        List<WrittenCluster> all =
+                unpack("0.10.0", "failing-sqlite-raft", "log-failing-memory-raft", "log-failing-sqlite-omnipaxos");
+        Map<String, String> drops = Map.of(Host.WITHOUT_FAILING_ALONE, ".*");
+        try (HostProcess reader = new HostProcess(Build.present(), directory.resolve("reader.log"), drops)) {
+            Parallel.forEach(all, written -> written.assertOpens(reader));
+        }
     }
 
     @Tag("search")

@@ -46,6 +46,9 @@ class SwitchToSecretTest {
 
     private static List<HostProcess> old;
     private static List<HostProcess> upgraded;
+
+    /** The same, but n3 runs the baseline, which keeps the way back open. */
+    private static List<HostProcess> returnable;
     /** These two run the commands and the clients. */
     private static HostProcess oldUser;
 
@@ -66,6 +69,7 @@ class SwitchToSecretTest {
         upgraded = launchForNodes(present, Map.of());
         oldUser = Level.isDeep() ? launch(release, NO_SECRET) : old.get(0);
         user = launch(present, Map.of());
+        returnable = List.of(upgraded.get(0), upgraded.get(1), launch(release.with(Setup.HOME), Map.of()));
         PROCESSES.forEach(process -> process.assertRuns(process.build()));
     }
 
@@ -148,7 +152,7 @@ class SwitchToSecretTest {
         Function<Node, String> both = node -> own.apply(node) + secret + PLAIN;
         Caller plainClient = busy.add(connect(oldUser, NONE));
 
-        busy.restartOneByOne(upgraded, both, () -> {
+        busy.restartOneByOne(returnable, both, () -> {
             compareStates(oldUser, NONE);
             compareStates(user, credentials);
             assertThatThrownBy(() -> admin(user, cluster.node(2), credentials, "status"))
@@ -156,14 +160,14 @@ class SwitchToSecretTest {
         });
         Caller client = busy.add(connect(user, credentials));
         busy.stop(plainClient);
-        busy.restartOneByOne(upgraded, node -> own.apply(node) + secret, () -> compareStates(user, credentials));
+        busy.restartOneByOne(returnable, node -> own.apply(node) + secret, () -> compareStates(user, credentials));
 
         assertThatThrownBy(() -> connect(oldUser, NONE)).hasMessageContainingAll(ONLY_TLS);
         for (Node node : cluster.nodes()) {
             assertThatThrownBy(() -> admin(oldUser, node, NONE, "status")).hasMessageContainingAll(ONLY_TLS);
         }
 
-        busy.restartOneByOne(upgraded, both, () -> {});
+        busy.restartOneByOne(returnable, both, () -> {});
         busy.add(connect(oldUser, NONE));
         busy.stop(client);
         busy.restartOneByOne(old, node -> own.apply(node) + PLAIN, () -> compareStates(oldUser, NONE));

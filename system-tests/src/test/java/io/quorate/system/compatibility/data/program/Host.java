@@ -1,5 +1,6 @@
 package io.quorate.system.compatibility.data.program;
 
+import io.quorate.api.StateMachine;
 import io.quorate.cli.Main;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -25,6 +26,9 @@ import java.util.concurrent.Executors;
  * a line with the same number, {@code ok} or {@code failed}, and a text. Requests run concurrently.
  */
 public final class Host {
+    /** A variable with a regular expression. In these clusters, the process runs a release that has dropped the call. */
+    public static final String WITHOUT_FAILING_ALONE = "WITHOUT_FAILING_ALONE";
+
     private final Map<String, Map<String, Operation>> hosted = new ConcurrentHashMap<>();
 
     /** An application other than the plain ledger. Both methods return operations by their names. */
@@ -35,6 +39,14 @@ public final class Host {
     }
 
     private Host() {}
+
+    /** Adds {@code failingAlone()}, unless the variable {@link #WITHOUT_FAILING_ALONE} matches the cluster's name. */
+    public static <S> StateMachine<S> failingAloneUnlessDropped(StateMachine<S> machine, Path settings) {
+        String cluster = settings.getParent().getFileName().toString();
+        return cluster.matches(System.getenv().getOrDefault(WITHOUT_FAILING_ALONE, ""))
+                ? machine
+                : machine.failingAlone();
+    }
 
     public static void main(String[] args) throws IOException {
         PrintStream answers = new PrintStream(System.out, true, StandardCharsets.UTF_8);

@@ -40,8 +40,7 @@ public final class HostedReplica extends LedgerUser {
     public static Map<String, Operation> operationsOf(Replica<?> replica, Replica<Ledger> ledger) {
         HostedReplica hosted = new HostedReplica(replica, ledger);
         Map<String, Operation> all = new HashMap<>(hosted.operations());
-        all.put("stop", args -> hosted.stop());
-        all.put("status", args -> hosted.status());
+        all.putAll(basicOperationsOf(replica));
         all.put(
                 "members",
                 args -> replica.status()
@@ -57,6 +56,11 @@ public final class HostedReplica extends LedgerUser {
         all.put("coordination-commands", args -> CoordinationScript.commands());
         all.put("trace", args -> new Trace(args).collect(trace -> replica.subscribe(0, trace)));
         return all;
+    }
+
+    /** Returns the operations that need neither the ledger nor coordination. */
+    public static Map<String, Operation> basicOperationsOf(Replica<?> replica) {
+        return Map.of("stop", args -> stop(replica), "status", args -> status(replica));
     }
 
     @Override
@@ -80,12 +84,12 @@ public final class HostedReplica extends LedgerUser {
     }
 
     /** Closes the replica, and returns the last index of its log. */
-    private long stop() {
+    private static long stop(Replica<?> replica) {
         replica.close();
         return replica.status().last();
     }
 
-    private String status() {
+    private static String status(Replica<?> replica) {
         ReplicaStatus status = replica.status();
         return String.join(
                 " ",

@@ -18,11 +18,15 @@ public final class Ledger {
 
     private final List<String> lines = new ArrayList<>();
 
-    /** Adds a line, and returns it. */
+    /** Adds a line, and returns it. Throws after that if the name ends with {@code .throws}. */
     record Append(String name) implements Command<Ledger, String> {
         @Override
         public String apply(Ledger ledger, Context context) {
-            return ledger.append(name, context);
+            String line = ledger.append(name, context);
+            if (name.endsWith(".throws")) {
+                throw new IllegalArgumentException("a bug in " + name);
+            }
+            return line;
         }
     }
 

@@ -121,6 +121,7 @@ public final class Tables extends HostedService<Sql> {
     @Override
     Map<String, Operation> operations(Client<Sql> client) {
         return Map.of(
+                "bind", args -> client.propose(new Bind(args.get(0))).join().orThrow(),
                 "update", args -> client.propose(new Update(args.get(0))).join().orThrow(),
                 "select", args -> client.propose(new Select(args.get(0))).join().orThrow());
     }

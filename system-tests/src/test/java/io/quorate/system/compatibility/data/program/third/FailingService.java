@@ -80,9 +80,7 @@ abstract class FailingService<S> implements Host.Service {
         if (Files.exists(settings.resolveSibling("has-bugs"))) {
             Bugs.add(cluster, 0); // The replay begins before any operation could add them.
         }
-        StateMachine<S> machine = machine()
-                .value(2, Note.class)
-                .failingAlone()
+        StateMachine<S> machine = Host.failingAloneUnlessDropped(machine().value(2, Note.class), settings)
                 .migration(this::migrate)
                 .with(100, Coordination.MACHINE)
                 .with(101, LEDGER);
