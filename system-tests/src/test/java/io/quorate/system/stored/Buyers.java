@@ -37,10 +37,13 @@ final class Buyers implements AutoCloseable {
     private final AtomicLong sent = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
     private final AtomicInteger open = new AtomicInteger();
+    private final AtomicLong dropped = new AtomicLong();
+    private final boolean hasBadOrders;
     private final Future<?> work;
 
-    /** Connects one client to each node. */
-    Buyers(BankFiles files) {
+    /** Connects one client to each node. Without {@code hasBadOrders}, it leaves out the ids of the orders that may fail. */
+    Buyers(BankFiles files, boolean hasBadOrders) {
+        this.hasBadOrders = hasBadOrders;
         for (String node : files.nodes()) {
             clients.add(Clients.to(files.address(node)).deadline(TIMEOUT).connect(OrdersNode.MACHINE));
         }
@@ -49,8 +52,11 @@ final class Buyers implements AutoCloseable {
 
     private void send() {
         if (open.get() < MAX_OPEN) {
-            open.incrementAndGet();
             Order order = new Order(sent.incrementAndGet());
+            if (order.mayFail() && !hasBadOrders) {
+                return;
+            }
+            open.incrementAndGet();
             var unused = clients.get((int) (order.id() % clients.size()))
                     .propose(order)
                     .whenComplete((outcome, thrown) -> answered(order, outcome, thrown));
@@ -67,6 +73,8 @@ final class Buyers implements AutoCloseable {
             unknown.add(order.id());
         } else if (outcome == null || !outcome.isRetryable()) {
             wrongAnswers.add(order + " has ended with " + (outcome == null ? cause : outcome));
+        } else {
+            dropped.incrementAndGet();
         }
         open.decrementAndGet();
     }
@@ -90,6 +98,11 @@ final class Buyers implements AutoCloseable {
         thread.submit(() -> work.cancel(false)).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
+    /** Returns the number of orders that were dropped, or whose outcome is unknown. */
+    long lost() {
+        return dropped.get() + unknown.size();
+    }
+
     boolean hasAllAnswers() {
         return open.get() == 0;
     }
@@ -97,7 +110,7 @@ final class Buyers implements AutoCloseable {
     /** Checks the answers, and that the rows are the acknowledged orders. Only an order with an unknown outcome may differ. */
     void assertFits(String node, List<Long> rows) {
         assertThat(wrongAnswers).isEmpty();
-        assertThat(failed).hasPositiveValue();
+        assertThat(failed.get() > 0).as("orders have failed").isEqualTo(hasBadOrders);
         Set<Long> present = Set.copyOf(rows);
         assertThat(acknowledged.stream().filter(id -> !present.contains(id)))
                 .as("acknowledged orders that %s lacks", node)

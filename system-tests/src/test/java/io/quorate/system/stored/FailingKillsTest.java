@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Kills, replaces and upgrades processes with SQLite, while a tenth of the commands throws. No operator helps. {@code
@@ -44,17 +46,24 @@ class FailingKillsTest {
     private BankFiles files;
     private BankProcesses cluster;
     private Buyers buyers;
+    private boolean callsFailingAlone;
 
-    @ParameterizedTest
-    @FieldSource("PROTOCOLS")
-    void theClusterServesAgainByItselfAndHasTheAcknowledgedRows(String protocol, @TempDir Path directory)
-            throws Exception {
+    static Stream<Arguments> protocolsAndModes() {
+        return PROTOCOLS.stream()
+                .flatMap(protocol -> Stream.of(Arguments.of(protocol, false), Arguments.of(protocol, true)));
+    }
+
+    @ParameterizedTest(name = "{0}, failingAlone: {1}")
+    @MethodSource("protocolsAndModes")
+    void theClusterServesAgainByItselfAndHasTheAcknowledgedRows(
+            String protocol, boolean failingAlone, @TempDir Path directory) throws Exception {
+        callsFailingAlone = failingAlone;
         files = new BankFiles(directory.resolve("orders"), protocol, 3, "clients.allow.anonymous = [Order]");
         try (BankProcesses processes = new BankProcesses(Database.SQLITE, files, this::program)) {
             cluster = processes;
             cluster.start();
             cluster.awaitServing();
-            try (Buyers load = new Buyers(files)) {
+            try (Buyers load = new Buyers(files, true)) {
                 buyers = load;
                 awaitService("the start");
                 killAndReplace();
@@ -78,7 +87,10 @@ class FailingKillsTest {
 
     private List<String> program(String node) {
         return List.of(
-                OrdersNode.class.getName(), files.file(node).toString(), String.valueOf(corrected.contains(node)));
+                OrdersNode.class.getName(),
+                files.file(node).toString(),
+                String.valueOf(corrected.contains(node)),
+                String.valueOf(callsFailingAlone));
     }
 
     private void killAndReplace() throws IOException {

@@ -109,7 +109,8 @@ class SeatsTest {
     void aDegradedNodeGivesABackupThatIsRestoredAndServesItsFirstCommand() throws Exception {
         StateMachine<Sql> plain = StateMachine.stored(SqliteStore::open)
                 .migration(Seats.FIRST.migrations().get(1))
-                .command(1, Reserve.class).command(9, Hoard.class);
+                .command(1, Reserve.class)
+                .command(9, Hoard.class);
         String backup = directory.resolve("backup").toString();
         try (Replica<Sql> node = start(plain)) {
             node.propose(new Reserve(1, "ann")).join().orThrow();

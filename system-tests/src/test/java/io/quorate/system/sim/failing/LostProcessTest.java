@@ -60,12 +60,14 @@ class LostProcessTest {
     private long awaitAdvice() {
         shop.until(
                 "the advice",
-                () -> survivors.stream().allMatch(node -> shop.health(node).detail().contains("admin")));
+                () -> survivors.stream()
+                        .allMatch(node -> shop.health(node).detail().contains("admin")));
         return Long.parseLong(shop.health(cluster.follower).detail().replaceAll(".* skip ([0-9]+).*", "$1"));
     }
 
     private void assertNothingHasFailed() {
-        assertThat(cluster.logged(Verdict.class)).allMatch(verdict -> verdict.failure().isEmpty());
+        assertThat(cluster.logged(Verdict.class))
+                .allMatch(verdict -> verdict.failure().isEmpty());
     }
 
     @Test
@@ -81,7 +83,10 @@ class LostProcessTest {
         }
 
         assertThat(shop.health(cluster.leader).detail())
-                .contains("may have worked on [" + cluster.third + "]", "a release in which it does not throw", "skip " + index);
+                .contains(
+                        "may have worked on [" + cluster.third + "]",
+                        "a release in which it does not throw",
+                        "skip " + index);
         assertThat(sim.leaderships()).isEqualTo(leaderships);
         assertNothingHasFailed();
     }

@@ -39,7 +39,7 @@ final class MarkerCluster {
     boolean withholdsMarker;
 
     /** While this is true, every core refuses trust entries. */
- boolean withholdsTrust;
+    boolean withholdsTrust;
 
     /** Runs once, when a leader has appended a marker. */
     Runnable atMarker = () -> {};
@@ -77,10 +77,10 @@ final class MarkerCluster {
 
     private Admission propose(Protocol core, EntryRange entries) {
         EntryBlock block = entries.block().orElseThrow();
- if (SystemEntry.is(SystemEntry.TRUST, block, 0) && (withholdsTrust || withholdsMarker)) {
- return Admission.OVERLOADED;
- }
- boolean isMarker = SystemEntry.is(SystemEntry.MARKER, block, 0);
+        if (SystemEntry.is(SystemEntry.TRUST, block, 0) && (withholdsTrust || withholdsMarker)) {
+            return Admission.OVERLOADED;
+        }
+        boolean isMarker = SystemEntry.is(SystemEntry.MARKER, block, 0);
         Admission admission = isMarker && withholdsMarker ? Admission.OVERLOADED : core.propose(entries);
         if (isMarker && admission == Admission.ACCEPTED) {
             Runnable once = atMarker;

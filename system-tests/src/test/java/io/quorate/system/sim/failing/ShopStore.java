@@ -21,7 +21,7 @@ public final class ShopStore implements Store<Shop> {
     private final Shop shop;
     private final Library library;
     private final List<View<Shop>> views = new ArrayList<>();
- private boolean canRollBack = true;
+    private boolean canRollBack = true;
 
     private record Commit(List<String> lines, Optional<byte[]> position, String library) {}
 
@@ -38,9 +38,9 @@ public final class ShopStore implements Store<Shop> {
     }
 
     ShopStore withoutRollback() {
- canRollBack = false;
- return this;
- }
+        canRollBack = false;
+        return this;
+    }
 
     private Commit last() {
         return COMMITS.get(directory);
@@ -64,9 +64,9 @@ public final class ShopStore implements Store<Shop> {
 
     @Override
     public boolean rollback() {
- if (!canRollBack) {
- return false;
- }
+        if (!canRollBack) {
+            return false;
+        }
         shop.lines.clear();
         shop.lines.addAll(last().lines);
         return true;

@@ -2,8 +2,6 @@ package io.quorate.system.sim.failing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.testkit.sim.SimNode;
-import java.util.function.Consumer;
 import io.quorate.Quorate;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.Metric;
@@ -15,9 +13,11 @@ import io.quorate.system.sim.Hang;
 import io.quorate.system.sim.failing.Shop.Put;
 import io.quorate.testkit.internal.oracle.ObservedDisk;
 import io.quorate.testkit.sim.SimCluster;
+import io.quorate.testkit.sim.SimNode;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /** Three nodes that run a {@link Shop} with default settings, and have applied the command "first". */

@@ -3,8 +3,8 @@ package io.quorate.system.sim.failing;
 import static io.quorate.system.sim.failing.TrustCluster.FOR_EVER_MICROS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.Quorate;
 import io.quorate.api.Consistency;
-import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
 import io.quorate.api.ReplicaStatus.Health.State;
 import io.quorate.api.StateMachine;
@@ -14,7 +14,6 @@ import io.quorate.system.sim.failing.Shop.Put;
 import io.quorate.system.sim.failing.Shop.Release;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
-import io.quorate.Quorate;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
