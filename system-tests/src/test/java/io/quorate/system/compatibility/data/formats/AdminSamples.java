@@ -18,6 +18,7 @@ import io.quorate.internal.admin.ReleaseList;
 import io.quorate.internal.admin.StateCheck;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.change.DryRun;
+import io.quorate.internal.data.SystemEntry.FailedTimerOrder;
 import io.quorate.spi.wire.WireInput;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -74,7 +75,8 @@ final class AdminSamples {
                 new AdminRequest.Part(MARK, 300),
                 new AdminRequest.Types(300),
                 new AdminRequest.Releases(),
-                new AdminRequest.Skip(300, true));
+                new AdminRequest.Skip(300, true),
+                new AdminRequest.OfFailedTimers(new FailedTimerOrder(true, 300)));
     }
 
     private static List<Object> changes() {

@@ -7,6 +7,8 @@ import io.quorate.internal.data.CommandFailure;
 import io.quorate.internal.data.Rulings;
 import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.data.SystemEntry.Drop;
+import io.quorate.internal.data.SystemEntry.Due;
+import io.quorate.internal.data.SystemEntry.FailedTimerOrder;
 import io.quorate.internal.data.SystemEntry.Refusal;
 import io.quorate.internal.data.SystemEntry.Verdict;
 import io.quorate.internal.data.Trust;
@@ -38,6 +40,7 @@ final class FailureSamples {
     private static final Mark END = new Mark(3, 9);
     private static final Mark AFTER_MARKER = new Mark(7, 9);
     private static final Mark AFTER_TRUST = new Mark(8, 9);
+    private static final Mark AFTER_TIMER = new Mark(5, 9);
     private static final Trust TRUST =
             new Trust(Rule.FAIL, List.of(new Trust.Process(Values.N1, -5), new Trust.Process(Values.N2, 300)));
     private static final StateMachine<StoreSamples.Total> MACHINE =
@@ -82,6 +85,20 @@ final class FailureSamples {
                         trusting(),
                         applier -> LogSamples.snapshot(applier, AFTER_TRUST),
                         bytes -> load(bytes, AFTER_TRUST),
+                        Format.SNAPSHOT_HEAD_WITH_TRUST,
+                        Format.CONFIGURATION),
+                Sample.of(
+                        "log/timer-retry",
+                        new Due(300, 301),
+                        due -> SystemEntry.retry(due.number(), due.failedAt()),
+                        bytes -> (Due) find(bytes)),
+                Sample.of("log/failed-timer-order", new FailedTimerOrder(true, 300), FailedTimerOrder::encode, bytes ->
+                        (FailedTimerOrder) find(bytes)),
+                Sample.of(
+                        "snapshot/with-failed-timer",
+                        withFailedTimer(),
+                        applier -> LogSamples.snapshot(applier, AFTER_TIMER),
+                        bytes -> load(SampleState.MACHINE, bytes, AFTER_TIMER),
                         Format.SNAPSHOT_HEAD_WITH_TRUST,
                         Format.CONFIGURATION),
                 ApplicationSamples.shape("application/shape-with-rules", MACHINE),
@@ -138,6 +155,23 @@ final class FailureSamples {
         return SystemEntry.find(ByteBuffer.wrap(bytes)).orElseThrow();
     }
 
+    private static Applier withFailedTimer() {
+        Application<?> application = new Application<>(SampleState.MACHINE);
+        EntryBlock block = new EntryBlock.Builder()
+                .addOfSession(LogSamples.ORIGIN, SystemEntry.OF_LEADER, TRUST.encode())
+                .addOfSession(LogSamples.ORIGIN, SystemEntry.OF_LEADER, LogSamples.stamp(100))
+                .add(LogSamples.ORIGIN, 1, application.commands().encode(new SampleState.Schedule()))
+                .addOfSession(LogSamples.ORIGIN, SystemEntry.OF_LEADER, LogSamples.stamp(200))
+                .addOfSession(LogSamples.ORIGIN, SystemEntry.OF_LEADER, SystemEntry.due(1))
+                .build();
+        block.stamp(AFTER_TIMER.round());
+        Verdict failed = Verdict.failed(1, new CommandFailure(5, "the timer", "a reason", "Add.java:1"));
+        Applier applier = LogSamples.applier(application);
+        applier.judge(new Rulings(Map.of(5L, failed), List.of()));
+        applier.apply(block);
+        return applier;
+    }
+
     private static Applier trusting() {
         EntryBlock block = new EntryBlock.Builder()
                 .addOfSession(LogSamples.ORIGIN, SystemEntry.OF_LEADER, TRUST.encode())
@@ -183,7 +217,11 @@ final class FailureSamples {
     }
 
     private static Applier load(byte[] bytes, Mark end) {
-        Applier applier = LogSamples.applier(new Application<>(MACHINE));
+        return load(MACHINE, bytes, end);
+    }
+
+    private static Applier load(StateMachine<?> machine, byte[] bytes, Mark end) {
+        Applier applier = LogSamples.applier(new Application<>(machine));
         applier.load(end, new ByteArrayInputStream(bytes));
         return applier;
     }
