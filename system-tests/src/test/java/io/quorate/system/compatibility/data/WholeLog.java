@@ -111,7 +111,8 @@ record WholeLog(long last, List<String> trace, StoredContent content, List<Faile
         third.stop();
         if (cluster.application().isStored()) {
             Path node = third.directory();
-            Files.move(Application.database(node), node.resolveSibling("unused database"));
+            Path unused = Files.createTempDirectory(node.getParent(), "unused");
+            Files.move(Application.database(node), unused.resolve("database"));
         }
         // A node that has led during failures may have taken snapshots by itself.
         try (DirectoryStream<Path> snapshots = Files.newDirectoryStream(third.directory(), "*.snap")) {
