@@ -14,7 +14,7 @@ import java.util.List;
  *
  * @param processes empty unless the rule is {@link Rule#FAIL}
  */
-public record Trust(Rule rule, List<Process> processes) implements SystemEntry {
+public record Trust(Rule rule, List<NodeProcess> processes) implements SystemEntry {
     /** The longest list. Further members follow verdicts. */
     public static final int MAX_PROCESSES = 128;
 
@@ -34,7 +34,7 @@ public record Trust(Rule rule, List<Process> processes) implements SystemEntry {
     }
 
     /** One start of a node. {@code start} is its random id, and the name serves only the messages to operators. */
-    public record Process(NodeId node, long start) {}
+    public record NodeProcess(NodeId node, long start) {}
 
     public Trust {
         processes = List.copyOf(processes);
@@ -62,6 +62,6 @@ public record Trust(Rule rule, List<Process> processes) implements SystemEntry {
     public static Trust read(WireInput in) {
         return new Trust(
                 RULES.get(in.number(RULES.size() - 1)),
-                in.list(MAX_PROCESSES, from -> new Process(from.node(), from.bits())));
+                in.list(MAX_PROCESSES, from -> new NodeProcess(from.node(), from.bits())));
     }
 }

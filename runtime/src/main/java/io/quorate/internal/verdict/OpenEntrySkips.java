@@ -96,7 +96,7 @@ final class OpenEntrySkips {
     private List<NodeId> missing(long index, boolean runs) {
         return trust.missing(index).stream()
                 .filter(one -> trust.runs(one) == runs)
-                .map(Trust.Process::node)
+                .map(Trust.NodeProcess::node)
                 .toList();
     }
 

@@ -5,7 +5,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Role;
 import io.quorate.internal.apply.AppliedChunk;
 import io.quorate.internal.data.Trust;
-import io.quorate.internal.data.Trust.Process;
+import io.quorate.internal.data.Trust.NodeProcess;
 import io.quorate.internal.data.Trust.Rule;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.peers.Usability;
@@ -185,13 +185,13 @@ final class TrustEntries {
     }
 
     /** The order is that of the members, so that a new leader finds the same list. */
-    private List<Process> usable() {
-        List<Process> usable = new ArrayList<>();
+    private List<NodeProcess> usable() {
+        List<NodeProcess> usable = new ArrayList<>();
         for (Member member : replica.epoch().get().configuration().members()) {
             if (isMe(member)) {
                 usable.add(trust.self());
             } else if (replica.usability().of(member, 0) == Usability.Use.USABLE) {
-                replica.releases().startOf(member).ifPresent(start -> usable.add(new Process(member.id(), start)));
+                replica.releases().startOf(member).ifPresent(start -> usable.add(new NodeProcess(member.id(), start)));
             }
         }
         return usable.subList(0, Math.min(usable.size(), Trust.MAX_PROCESSES));

@@ -128,9 +128,8 @@ final class UnmarkedSkips {
         return replica.others().stream()
                 .filter(member -> replica.peers().reaches(member) && !isStillDegraded(member))
                 .findFirst()
-                .map(member ->
-                        member.id() + " runs, and is not degraded. Wait until it has reached the entry, or stop"
-                                + " it. Then run the command again");
+                .map(member -> member.id() + " runs, and is not degraded. Wait until it has reached the entry, or stop"
+                        + " it. Then run the command again");
     }
 
     /** Only a report that has followed the order counts, because the member may just have restarted with a corrected release. */

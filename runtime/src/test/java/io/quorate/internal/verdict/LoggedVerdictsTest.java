@@ -70,7 +70,7 @@ class LoggedVerdictsTest {
 
     @Test
     void aProbeEndsBeforeTheNextTrustEntry() {
-        append(4, new Trust(Trust.Rule.FAIL, List.of(new Trust.Process(N1.node(), 1))).encode());
+        append(4, new Trust(Trust.Rule.FAIL, List.of(new Trust.NodeProcess(N1.node(), 1))).encode());
         log.append(5, Blocks.commands("n1", 1, 4, "d", "e"));
         assertThat(List.of(1L, 3L, 5L))
                 .map(thrown -> Probes.lastToProbe(log, thrown))

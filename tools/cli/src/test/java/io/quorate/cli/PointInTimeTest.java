@@ -261,7 +261,7 @@ class PointInTimeTest {
         long open = appendDecided(shop, entries(new Trust(Rule.FAIL, List.of()), "b")) + 1;
         assertEndsBefore(shop, open);
 
-        Trust trust = new Trust(Rule.FAIL, List.of(new Trust.Process(proposer.node(), 7)));
+        Trust trust = new Trust(Rule.FAIL, List.of(new Trust.NodeProcess(proposer.node(), 7)));
         long trusted = appendDecided(shop, entries(trust, "c")) + 1;
         assertEndsBefore(shop, open);
 

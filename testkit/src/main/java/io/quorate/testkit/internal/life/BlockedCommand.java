@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param index the log index of the command
  * @param lost the trusted processes that the health names, and that have really ended or are faulty
  */
-public record BlockedCommand(SimNode leader, long index, List<Trust.Process> lost) {
+public record BlockedCommand(SimNode leader, long index, List<Trust.NodeProcess> lost) {
     private static final Pattern ADVICE =
             Pattern.compile("the command at log index (\\d+) has thrown here, but cannot fail alone[^\\[]*\\[([^]]+)]");
     private static final Duration SKIP_TIMEOUT = Duration.ofSeconds(2);
@@ -41,13 +41,16 @@ public record BlockedCommand(SimNode leader, long index, List<Trust.Process> los
         long index = Long.parseLong(advice.group(1));
         List<NodeId> named =
                 Stream.of(advice.group(2).split(", ")).map(NodeId::of).toList();
-        List<Trust.Process> trusted = cluster.world.trust.at(index);
+        List<Trust.NodeProcess> trusted = cluster.world.trust.at(index);
         Invariant.check(
                 status.get().health().state() != Health.State.SERVING
-                        && trusted.stream().map(Trust.Process::node).toList().containsAll(named),
+                        && trusted.stream()
+                                .map(Trust.NodeProcess::node)
+                                .toList()
+                                .containsAll(named),
                 () -> leader.place + " reports " + status.get().health() + ", and the trusted processes are "
                         + trusted);
-        List<Trust.Process> lost = trusted.stream()
+        List<Trust.NodeProcess> lost = trusted.stream()
                 .filter(process -> named.contains(process.node()))
                 .filter(process ->
                         machines.stream().noneMatch(one -> runs(cluster, one, process) && !isFaulty.test(one)))
@@ -56,7 +59,7 @@ public record BlockedCommand(SimNode leader, long index, List<Trust.Process> los
     }
 
     /** True if a process is the present one of a machine. */
-    public static boolean runs(SimCluster cluster, SimNode machine, Trust.Process process) {
+    public static boolean runs(SimCluster cluster, SimNode machine, Trust.NodeProcess process) {
         return machine.running()
                 && cluster.world
                         .network

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /** Reads from the decided log which processes may apply each command without a verdict. It uses no replica's state. */
 public final class TrustOracle {
     /** The list that holds after an entry, by the index of that entry. */
-    private final TreeMap<Long, List<Trust.Process>> lists = new TreeMap<>();
+    private final TreeMap<Long, List<Trust.NodeProcess>> lists = new TreeMap<>();
 
     private long decided;
     private int firstFailures;
@@ -47,13 +47,13 @@ public final class TrustOracle {
     }
 
     /** Returns the processes that are trusted with the command at an index. */
-    public List<Trust.Process> at(long index) {
-        Map.Entry<Long, List<Trust.Process>> before = lists.lowerEntry(index);
+    public List<Trust.NodeProcess> at(long index) {
+        Map.Entry<Long, List<Trust.NodeProcess>> before = lists.lowerEntry(index);
         return before == null ? List.of() : before.getValue();
     }
 
     /** Returns the processes that are trusted with the next command. */
-    public List<Trust.Process> now() {
+    public List<Trust.NodeProcess> now() {
         return at(Long.MAX_VALUE);
     }
 

@@ -42,7 +42,7 @@ final class FailureSamples {
     private static final Mark AFTER_TRUST = new Mark(8, 9);
     private static final Mark AFTER_TIMER = new Mark(5, 9);
     private static final Trust TRUST =
-            new Trust(Rule.FAIL, List.of(new Trust.Process(Values.N1, -5), new Trust.Process(Values.N2, 300)));
+            new Trust(Rule.FAIL, List.of(new Trust.NodeProcess(Values.N1, -5), new Trust.NodeProcess(Values.N2, 300)));
     private static final StateMachine<StoreSamples.Total> MACHINE =
             StoreSamples.PART.failingAlone().version(2).migration((total, context) -> total.sum++);
 
