@@ -191,7 +191,7 @@ final class TrustEntries {
             if (isMe(member)) {
                 usable.add(trust.self());
             } else if (replica.usability().of(member, 0) == Usability.Use.USABLE) {
-                replica.releases().startOf(member).ifPresent(start -> usable.add(new NodeProcess(member.id(), start)));
+                replica.usability().processOf(member).ifPresent(start -> usable.add(new NodeProcess(member.id(), start)));
             }
         }
         return usable.subList(0, Math.min(usable.size(), Trust.MAX_PROCESSES));

@@ -59,7 +59,7 @@ class GroupsTest {
     record Break() implements Command<Fragile, Void> {
         @Override
         public Void apply(Fragile state, Context context) {
-            throw new IllegalStateException("a mistake of the application");
+            throw new OutOfMemoryError("Java heap space");
         }
     }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.params.provider.Arguments;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -95,12 +96,14 @@ final class PrivateValuesTest {
     enum Step {
         KEEP,
         THROW,
-        THROW_IN_A_TIMER;
+        THROW_IN_A_TIMER,
+        FILL_HEAP;
 
         String run(String value, Context context, Runnable keep, Command<?, ?> throwing) {
             switch (this) {
                 case KEEP -> keep.run();
                 case THROW -> throw new IllegalArgumentException(MESSAGE);
+                case FILL_HEAP -> throw new OutOfMemoryError(MESSAGE);
                 case THROW_IN_A_TIMER -> context.after(Duration.ZERO, throwing);
             }
             return value;
@@ -161,6 +164,10 @@ final class PrivateValuesTest {
                 new Application<>(rocks, true, step -> new InRocksDb(step, VALUE)));
     }
 
+    static Stream<Arguments> applicationsInBothModes() {
+        return applications().flatMap(one -> Stream.of(Arguments.of(one, true), Arguments.of(one, false)));
+    }
+
     @BeforeEach
     void prepare() throws IOException {
         Linux.assume("POSIX permissions");
@@ -186,7 +193,7 @@ final class PrivateValuesTest {
                     .isEqualTo(VALUE);
             quorate("admin", "--connect", address, "backup", directory.resolve("backup"));
 
-            assertThat(replica.propose(application.command(Step.THROW)).join()).isInstanceOf(Outcome.Unknown.class);
+            assertThat(replica.propose(application.command(Step.FILL_HEAP)).join()).isInstanceOf(Outcome.Unknown.class);
             await().atMost(TIMEOUT)
                     .until(() -> logOutput.toString().contains("cannot serve clients: the state machine"));
 
@@ -201,7 +208,7 @@ final class PrivateValuesTest {
                                         .join()
                                         .toString()))
                         .allSatisfy(answer -> assertThat(answer)
-                                .contains("IllegalArgumentException")
+                                .contains("OutOfMemoryError")
                                 .doesNotContain(PLANTED));
             }
             assertThat(monitoring(replica)).contains("degraded").doesNotContain(PLANTED);
@@ -212,10 +219,10 @@ final class PrivateValuesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("applications")
-    <S> void aCommandThatFailsAloneIsShownOnlyToItsSenderAndAdministrators(Application<S> application)
+    @MethodSource("applicationsInBothModes")
+    <S> void aCommandThatFailsAloneIsShownOnlyToItsSenderAndAdministrators(Application<S> application, boolean keepsTimers)
             throws IOException {
-        StateMachine<S> machine = application.machine().failingAlone();
+        StateMachine<S> machine = keepsTimers ? application.machine() : application.machine().failingAlone();
         try (Replica<S> replica = start(machine, application.hasDatabase());
                 Client<S> sender = Clients.to(address).deadline(TIMEOUT).connect(machine)) {
             assertThat(sender.propose(application.command(Step.KEEP)).join().orThrow())
@@ -231,7 +238,7 @@ final class PrivateValuesTest {
             assertThat(monitoring(replica)).contains("quorate_timer_failed 1").doesNotContain(PLANTED);
             assertThat(sender.health().detail()).doesNotContain(PLANTED);
             assertThat(quorate("admin", "--connect", address, "status"))
-                    .contains(MESSAGE, "had the command " + application.command(Step.THROW));
+                    .contains(MESSAGE, (keepsTimers ? "Its command is " : "had the command ") + application.command(Step.THROW));
         }
         assertThat(logOutput)
                 .contains("the command " + application + " has thrown at index", MESSAGE)

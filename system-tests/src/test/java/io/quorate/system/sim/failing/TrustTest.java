@@ -215,6 +215,22 @@ class TrustTest {
         assertThat(sim.decided()).isEqualTo(decided);
     }
 
+    /** Its last report is still fresh when the next process connects. */
+    @Test
+    void aProcessThatHasEndedIsNeverNamedAgain() {
+        Trust.NodeProcess ended = cluster.lastTrust().processes().get(sim.names().indexOf(cluster.third));
+        sim.crash(cluster.third);
+        cluster.untilNamed(sim.others(cluster.third));
+        int known = cluster.logged(Trust.class).size();
+
+        sim.restart(cluster.third);
+        sim.runFor(3_000);
+
+        assertThat(cluster.logged(Trust.class).stream().skip(known))
+                .isNotEmpty()
+                .noneMatch(trust -> trust.processes().contains(ended));
+    }
+
     /** The new leader has never applied the command, and its follower cannot apply it without a verdict. */
     @Test
     void aCommandThatOnlyASnapshotContainsGetsItsVerdict() {

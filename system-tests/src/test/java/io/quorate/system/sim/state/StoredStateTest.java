@@ -94,7 +94,7 @@ class StoredStateTest {
     void aRollingRestartWithLongPausesNeedsNoSnapshot() {
         for (String node : cluster.others(leader())) { // The toy protocol has a fixed leader.
             write(3);
-            cluster.runFor(600);
+            cluster.runFor(2 * SECOND); // Until all are trusted, verdicts lengthen the log.
             cluster.crash(node);
             cluster.runFor(15 * SECOND);
             write(LONGEST_LOG - 30);
@@ -325,6 +325,7 @@ class StoredStateTest {
     @Test
     void aMemberThatCatchesUpCommitsAsOftenAsTheOthers() {
         write(10);
+        cluster.runFor(SECOND); // The leader learns how far the member is.
         SimNode late = cluster.node(cluster.others(leader()).get(0));
         late.crash();
         write(LONGEST_LOG - 30);
