@@ -247,7 +247,7 @@ class OneRoundTripTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "omnipaxos"})
     void aLeaderIsNotIdleWhileOnlyAFollowerKnowsOfATimer(String protocol) {
-        start(protocol, 3, new Shape(false, false, TRIP_MILLIS));
+        start(protocol, 3, new Shape(false, false, TRIP_MILLIS), 2);
         LocalReplica<?> leader =
                 (LocalReplica<?>) cluster.sim.replica(cluster.leader()).orElseThrow();
         assertThat(leader.isIdleFor(60_000)).isTrue();
