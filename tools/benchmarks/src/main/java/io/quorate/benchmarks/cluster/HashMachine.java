@@ -20,6 +20,19 @@ import java.util.zip.CRC32C;
 public final class HashMachine implements SnapshotFormat<HashMachine> {
     private final HashState state = new HashState();
 
+    /** The object that the benchmark keeps. It shows the state that was changed last, because a replica replaces its state in an undo. */
+    private final HashMachine observed;
+
+    private volatile HashState shown = state;
+
+    public HashMachine() {
+        observed = this;
+    }
+
+    private HashMachine(HashMachine observed) {
+        this.observed = observed;
+    }
+
     /**
      * A command that holds its bytes in the client and only their checksum in the state machine. The benchmark
      * therefore allocates one small object per command.
@@ -40,6 +53,7 @@ public final class HashMachine implements SnapshotFormat<HashMachine> {
         @Override
         public Void apply(HashMachine machine, Context context) {
             machine.state.apply(checksum);
+            machine.show();
             return null;
         }
     }
@@ -88,12 +102,18 @@ public final class HashMachine implements SnapshotFormat<HashMachine> {
     private static final byte[] NONE = {};
 
     public Node.State state() {
-        return state.state();
+        return shown.state();
     }
 
-    /** Describes the application. The benchmark keeps this object to compare the states. */
+    private void show() {
+        if (observed.shown != state) {
+            observed.shown = state;
+        }
+    }
+
+    /** Describes the application. Its state can be undone, like that of most users. The benchmark keeps this object to compare the states. */
     public StateMachine<HashMachine> machine() {
-        return StateMachine.of(() -> this)
+        return StateMachine.of(() -> new HashMachine(this))
                 .command(1, Hashed.class, CODEC)
                 .query(2, Applied.class)
                 .snapshots(this);
@@ -101,7 +121,7 @@ public final class HashMachine implements SnapshotFormat<HashMachine> {
 
     @Override
     public void save(HashMachine machine, OutputStream out) throws IOException {
-        Node.State now = state.state();
+        Node.State now = machine.state.state();
         DataOutputStream data = new DataOutputStream(out);
         data.writeLong(now.applied());
         data.writeLong(now.hash());
@@ -111,7 +131,9 @@ public final class HashMachine implements SnapshotFormat<HashMachine> {
     @Override
     public HashMachine load(InputStream in) throws IOException {
         DataInputStream data = new DataInputStream(in);
-        state.load(new Node.State(data.readLong(), data.readLong()));
-        return this;
+        HashMachine loaded = new HashMachine(observed);
+        loaded.state.load(new Node.State(data.readLong(), data.readLong()));
+        loaded.show();
+        return loaded;
     }
 }
