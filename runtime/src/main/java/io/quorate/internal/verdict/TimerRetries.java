@@ -81,9 +81,7 @@ final class TimerRetries {
     }
 
     private boolean mayFire(EpochRun epoch) {
-        return epoch.status().role() == Role.LEADER
-                && !replica.timers().areHeld()
-                && replica.application().canUndo();
+        return epoch.status().role() == Role.LEADER && !replica.timers().areHeld() && replica.canUndo();
     }
 
     /** The node may be new, or may have been down at a failure, so its own log is not enough. */

@@ -31,10 +31,10 @@ final class TrustEntries {
     private final LoggedVerdicts log;
     private final TrustedProcesses trust;
     private final TimerRetries retries;
-    private final boolean canUndo;
 
     private boolean isLoaded;
     private boolean hasCommands;
+    private int version = 1;
 
     /** True until the end of the turn, when the log shows the entry. */
     private boolean hasAppended;
@@ -51,13 +51,16 @@ final class TrustEntries {
         this.log = log;
         this.trust = trust;
         this.retries = retries;
-        this.canUndo = replica.application().canUndo();
         this.lastFailure = log.recoveredEnd(); // This process may have the correction for earlier failures.
     }
 
     void applied(AppliedChunk chunk) {
         isLoaded = true;
         hasCommands = chunk.hasCommands();
+        if (chunk.version() != version) { // The rule may change with it.
+            version = chunk.version();
+            namedFor = -1;
+        }
         if (chunk.failures().lastCommand() > lastFailure) {
             lastFailure = chunk.failures().lastCommand();
             quietFrom = now + QUIET_TICKS;
@@ -90,7 +93,9 @@ final class TrustEntries {
 
     private void appendIfDue(EpochRun epoch) {
         Optional<Trust> last = atEndOfLog(epoch);
-        if (!hasAppended && (last.isPresent() || trust.inForce().isPresent() || mayBegin(epoch))) {
+        if (!hasAppended
+                && knowsRule(epoch)
+                && (last.isPresent() || trust.inForce().isPresent() || mayBegin(epoch))) {
             Trust wanted = wanted(epoch, last);
             boolean isDue = !last.equals(Optional.of(wanted));
             hasAppended = isDue && replica.append(wanted.encode());
@@ -114,6 +119,12 @@ final class TrustEntries {
 
     private boolean knowsState(EpochRun epoch) {
         return isLoaded && replica.feeder().applied() >= epoch.compactedTo();
+    }
+
+    /** If a later version adds {@code failingAlone()}, the rule depends on the version at the end of the log. */
+    private boolean knowsRule(EpochRun epoch) {
+        return replica.application().declaresFailingAlone(1) == trustsNobody()
+                || (knowsState(epoch) && log.firstSwitchAfter(replica.feeder().applied()) == Long.MAX_VALUE);
     }
 
     /** The first entry degrades a member with an earlier release, and ends the way back. */
@@ -141,7 +152,7 @@ final class TrustEntries {
     private Trust wanted(EpochRun epoch, Optional<Trust> last) {
         boolean isRecent =
                 now < quietFrom && last.filter(one -> one.processes().isEmpty()).isPresent();
-        boolean namesNobody = !canUndo
+        boolean namesNobody = !replica.canUndo()
                 || trustsNobody()
                 || isRecent
                 || retries.areDue()
@@ -150,12 +161,10 @@ final class TrustEntries {
     }
 
     private Rule rule() {
-        if (!canUndo) {
+        if (!replica.canUndo()) {
             return Rule.STOP;
         }
-        return replica.application().declaresFailingAlone(replica.versions().inForce())
-                ? Rule.FAIL_AND_DROP_TIMERS
-                : Rule.FAIL;
+        return replica.application().declaresFailingAlone(version) ? Rule.FAIL_AND_DROP_TIMERS : Rule.FAIL;
     }
 
     /** Holds even before the version with {@code failingAlone()} is in force, so that the list is empty from its switch on. */
@@ -191,7 +200,9 @@ final class TrustEntries {
             if (isMe(member)) {
                 usable.add(trust.self());
             } else if (replica.usability().of(member, 0) == Usability.Use.USABLE) {
-                replica.usability().processOf(member).ifPresent(start -> usable.add(new NodeProcess(member.id(), start)));
+                replica.usability()
+                        .processOf(member)
+                        .ifPresent(start -> usable.add(new NodeProcess(member.id(), start)));
             }
         }
         return usable.subList(0, Math.min(usable.size(), Trust.MAX_PROCESSES));
@@ -203,7 +214,8 @@ final class TrustEntries {
             List<NodeId> awaited = awaited(epoch);
             return Optional.of("a command that throws still stops all replicas, until " + awaited + " run Quorate "
                             + FIRST_RELEASE + " or later")
-                    .filter(any -> canUndo && knowsState(epoch) && !trust.commandsFailAlone() && !awaited.isEmpty());
+                    .filter(any ->
+                            replica.canUndo() && knowsState(epoch) && !trust.commandsFailAlone() && !awaited.isEmpty());
         } else if (!trust.isNobodyTrusted() || trustsNobody()) {
             return Optional.empty();
         }

@@ -22,10 +22,15 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
-/** The components of the replica that the agreement on failures uses. */
+/**
+ * The components of the replica that the agreement on failures uses.
+ *
+ * @param canUndo the result of {@link Application#canUndo}, which runs code of the application
+ */
 public record VerdictContext(
         Hello me,
         Application<?> application,
+        boolean canUndo,
         CurrentEpoch epoch,
         ApplierActivity applier,
         Feeder feeder,

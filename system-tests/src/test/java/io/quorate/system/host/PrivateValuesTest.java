@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.params.provider.Arguments;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -57,6 +56,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 
@@ -193,7 +193,8 @@ final class PrivateValuesTest {
                     .isEqualTo(VALUE);
             quorate("admin", "--connect", address, "backup", directory.resolve("backup"));
 
-            assertThat(replica.propose(application.command(Step.FILL_HEAP)).join()).isInstanceOf(Outcome.Unknown.class);
+            assertThat(replica.propose(application.command(Step.FILL_HEAP)).join())
+                    .isInstanceOf(Outcome.Unknown.class);
             await().atMost(TIMEOUT)
                     .until(() -> logOutput.toString().contains("cannot serve clients: the state machine"));
 
@@ -207,9 +208,8 @@ final class PrivateValuesTest {
                                 replica.read(state -> 0, Consistency.LOCAL)
                                         .join()
                                         .toString()))
-                        .allSatisfy(answer -> assertThat(answer)
-                                .contains("OutOfMemoryError")
-                                .doesNotContain(PLANTED));
+                        .allSatisfy(answer ->
+                                assertThat(answer).contains("OutOfMemoryError").doesNotContain(PLANTED));
             }
             assertThat(monitoring(replica)).contains("degraded").doesNotContain(PLANTED);
             assertThat(quorate("admin", "--connect", address, "status")).contains(VALUE, MESSAGE);
@@ -220,9 +220,10 @@ final class PrivateValuesTest {
 
     @ParameterizedTest
     @MethodSource("applicationsInBothModes")
-    <S> void aCommandThatFailsAloneIsShownOnlyToItsSenderAndAdministrators(Application<S> application, boolean keepsTimers)
-            throws IOException {
-        StateMachine<S> machine = keepsTimers ? application.machine() : application.machine().failingAlone();
+    <S> void aCommandThatFailsAloneIsShownOnlyToItsSenderAndAdministrators(
+            Application<S> application, boolean keepsTimers) throws IOException {
+        StateMachine<S> machine =
+                keepsTimers ? application.machine() : application.machine().failingAlone();
         try (Replica<S> replica = start(machine, application.hasDatabase());
                 Client<S> sender = Clients.to(address).deadline(TIMEOUT).connect(machine)) {
             assertThat(sender.propose(application.command(Step.KEEP)).join().orThrow())
@@ -238,7 +239,9 @@ final class PrivateValuesTest {
             assertThat(monitoring(replica)).contains("quorate_timer_failed 1").doesNotContain(PLANTED);
             assertThat(sender.health().detail()).doesNotContain(PLANTED);
             assertThat(quorate("admin", "--connect", address, "status"))
-                    .contains(MESSAGE, (keepsTimers ? "Its command is " : "had the command ") + application.command(Step.THROW));
+                    .contains(
+                            MESSAGE,
+                            (keepsTimers ? "Its command is " : "had the command ") + application.command(Step.THROW));
         }
         assertThat(logOutput)
                 .contains("the command " + application + " has thrown at index", MESSAGE)

@@ -218,7 +218,8 @@ class TrustTest {
     /** Its last report is still fresh when the next process connects. */
     @Test
     void aProcessThatHasEndedIsNeverNamedAgain() {
-        Trust.NodeProcess ended = cluster.lastTrust().processes().get(sim.names().indexOf(cluster.third));
+        Trust.NodeProcess ended =
+                cluster.lastTrust().processes().get(sim.names().indexOf(cluster.third));
         sim.crash(cluster.third);
         cluster.untilNamed(sim.others(cluster.third));
         int known = cluster.logged(Trust.class).size();
@@ -275,6 +276,15 @@ class TrustTest {
 
         assertThat(cluster.named()).isEmpty();
         assertThat(shop.replica(cluster.follower).status().version()).isEqualTo(2);
+
+        List<Trust> before = cluster.logged(Trust.class);
+        sim.names().forEach(sim::crash);
+        for (String node : sim.names()) {
+            sim.restart(node);
+            cluster.hang(node, 3_000_000); // The leader takes version 1 for the one in force.
+        }
+        shop.untilAllServe();
+        assertThat(cluster.logged(Trust.class)).isEqualTo(before);
     }
 
     /** A trial would have to be undone when the leader changes, so not even the switch of the version gets one. */
