@@ -93,12 +93,13 @@ final class LifeFailures {
                 life.command("f"),
                 hasCorrection ? cluster.world.scheduler.now() + 1 : Long.MAX_VALUE,
                 isAhead ? node.id.text() : "");
-        propose(node.replica().orElseThrow(), command, () -> {
-            if (isAhead && life.trouble.hasFaults()) {
-                life.trouble.begin(
-                        new Fault(0, Fault.Kind.CRASH, random.between(1, 4_000), List.of(node.id.text()), 0));
-            }
-        });
+        propose(node.replica().orElseThrow(), command, isAhead ? () -> kill(node) : () -> {});
+    }
+
+    private void kill(SimNode node) {
+        if (life.trouble.hasFaults()) {
+            life.trouble.begin(new Fault(0, Fault.Kind.CRASH, random.between(1, 4_000), List.of(node.id.text()), 0));
+        }
     }
 
     private void propose(Client<Ledger> client, Ledger.Faulty command, Runnable atSuccess) {
