@@ -8,6 +8,7 @@ import io.quorate.api.Consistency;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus.Health.State;
+import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StartException;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.config.ConfCase;
@@ -22,7 +23,10 @@ import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Recovery;
 import io.quorate.spi.SnapshotStore;
+import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.BindException;
 import java.util.EnumMap;
 import java.util.Map;
@@ -84,10 +88,23 @@ class QuorateTest extends ConfCase {
         }
     }
 
+    private static final class SumFormat implements SnapshotFormat<Sum> {
+        @Override
+        public void save(Sum state, OutputStream out) throws IOException {
+            new DataOutputStream(out).writeLong(state.sum());
+        }
+
+        @Override
+        public Sum load(InputStream in) {
+            throw new UnsupportedOperationException("the test loads no snapshot");
+        }
+    }
+
     @Test
     void aStateThatCannotBeUndoneIsOutOfUseAfterAnExceptionAndTheLogGoesOn() throws Exception {
         Sum only = new Sum();
-        StateMachine<Sum> machine = StateMachine.of(() -> only).command(1, Add.class);
+        StateMachine<Sum> machine =
+                StateMachine.of(() -> only).snapshots(new SumFormat()).command(1, Add.class);
         CompletableFuture<String> degraded = new CompletableFuture<>();
         try (Replica<Sum> replica = builder().start(file(withLines()), machine)) {
             replica.onChange(status -> {

@@ -158,7 +158,7 @@ class SubscriptionSearchTest {
         }
         cluster.runFor(5_000);
         Follower current = new Follower();
-        client.subscribe(last, current);
+        client.subscribe(cluster.decided(), current);
         client.subscribe(0, follower);
 
         int count = 3;

@@ -6,9 +6,13 @@ import static io.quorate.system.sim.events.Book.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Client;
+import io.quorate.api.Command;
+import io.quorate.api.Context;
 import io.quorate.api.Event;
 import io.quorate.api.EventsLostException;
+import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
+import io.quorate.api.StateMachine;
 import io.quorate.system.sim.Protocols;
 import io.quorate.system.sim.events.Book.Fail;
 import io.quorate.system.sim.events.Book.Place;
@@ -131,22 +135,50 @@ class EventHistoryTest {
 
     @ParameterizedTest
     @CsvSource({"RAFT, false", "OMNIPAXOS, true"})
-    void aCommandThatStopsTheReplicasEmitsNothing(Protocols protocol, boolean isRemote) {
+    void aCommandThatThrowsEmitsNothing(Protocols protocol, boolean isRemote) {
         cluster = new SimCluster(SimSetup.of(protocol.factory(), 1), Optional.of(Book.MACHINE));
         until(() -> cluster.names().stream().allMatch(this::serves));
         Client<Book> client =
                 isRemote ? new SimClient<>(cluster, Book.MACHINE, cluster.names()).client() : member("n1");
+        cluster.world.expectsExceptions = true;
+        CompletableFuture<?> waiting = client.events(Trade.class, 0);
+        cluster.runFor(500);
+
+        CompletableFuture<?> failed = member("n1").propose(new Fail(false));
+        CompletableFuture<?> later = client.events(Trade.class, 0);
+        cluster.runFor(2_000);
+
+        assertThat(failed).isCompletedExceptionally();
+        assertThat(List.of(waiting, later)).noneMatch(CompletableFuture::isDone);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RAFT, false", "OMNIPAXOS, true"})
+    void aCommandThatStopsTheReplicasEmitsNothing(Protocols protocol, boolean isRemote) {
+        StateMachine<Book> machine = Book.MACHINE.command(99, FillHeap.class);
+        cluster = new SimCluster(SimSetup.of(protocol.factory(), 1), Optional.of(machine));
+        until(() -> cluster.names().stream().allMatch(this::serves));
+        Replica<Book> member = cluster.replica("n1").orElseThrow().part(machine);
+        Client<Book> client = isRemote ? new SimClient<>(cluster, machine, cluster.names()).client() : member;
         cluster.world.expectsDegraded = true;
         CompletableFuture<?> waiting = client.events(Trade.class, 0);
         cluster.runFor(500);
 
-        done(member("n1").propose(new Fail(false)));
+        done(member.propose(new FillHeap()));
         CompletableFuture<?> later = client.events(Trade.class, 0);
         cluster.runFor(2_000);
 
         assertThat(serves("n1")).isFalse();
         assertThat(List.of(waiting, later))
                 .allMatch(events -> isRemote ? !events.isDone() : events.isCompletedExceptionally());
+    }
+
+    record FillHeap() implements Command<Book, Void> {
+        @Override
+        public Void apply(Book book, Context context) {
+            context.emit(new Trade(-1));
+            throw new OutOfMemoryError("Java heap space");
+        }
     }
 
     /** Returns the loss of everything that follows. */

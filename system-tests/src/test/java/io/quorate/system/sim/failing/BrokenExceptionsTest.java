@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands throw exceptions that are hard to describe, or errors that look like a full heap. */
 class BrokenExceptionsTest {
@@ -109,9 +110,10 @@ class BrokenExceptionsTest {
         return new ShopCluster(SimSetup.of(Quorate.with().protocol("raft"), 1), machine);
     }
 
-    @Test
-    void eachFailsAlone() {
-        ShopCluster cluster = start(PLAIN.failingAlone());
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachFailsAlone(boolean trustsNobody) {
+        ShopCluster cluster = start(trustsNobody ? PLAIN.failingAlone() : PLAIN);
         cluster.untilAllServe();
         for (Kind kind : Kind.values()) {
             Throwable failure = cluster.done(cluster.replica("n1").propose(new Throw(kind)))
@@ -126,8 +128,9 @@ class BrokenExceptionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void withoutFailingAloneItDegradesAndHaltsNobody(Kind kind) {
-        ShopCluster cluster = start(PLAIN);
+    void withoutUndoItDegradesAndHaltsNobody(Kind kind) {
+        ShopCluster cluster =
+                start(Shop.withoutUndo(false).command(9, Throw.class).value(10, Kind.class));
         cluster.untilAllServe();
         cluster.done(cluster.replica("n1").propose(new Throw(kind)));
         cluster.until("the failure", () -> cluster.is("n2", State.DEGRADED));
