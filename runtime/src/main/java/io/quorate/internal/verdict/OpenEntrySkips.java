@@ -88,7 +88,8 @@ final class OpenEntrySkips {
         return name(index) + " has thrown here, but cannot fail alone"
                 + (lost.isEmpty()
                         ? " until it has thrown on " + missing(index, true) + ", too. See the status there"
-                        : ", because it may have worked on " + lost + ", whose process has ended or cannot be reached."
+                        : ", because it may have worked on " + lost
+                                + ", in a process that has since ended or cannot be reached."
                                 + " Restart the nodes with a release in which it does not throw. Or let it fail, although a client"
                                 + " may have its result: " + hint(index));
     }

@@ -137,6 +137,9 @@ class LostProcessTest {
         sim.crash(cluster.third);
         long index = awaitAdvice();
 
+        assertThat(shop.admin(cluster.follower).status().notes())
+                .anyMatch(note -> note.startsWith("Put[name=bug] has thrown") && note.contains("cannot handle bug"));
+        assertThat(shop.health(cluster.follower).detail()).doesNotContain("bug");
         assertThat(shop.admin(cluster.follower).planSkip(index).steps().get(0))
                 .contains("If it has worked on [" + cluster.third + "]", "that write is lost");
         shop.admin(cluster.follower).skip(index);
