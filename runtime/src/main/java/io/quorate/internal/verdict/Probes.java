@@ -4,7 +4,7 @@ import io.quorate.api.Role;
 import io.quorate.internal.data.SystemEntry.Drop;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.state.Failures;
-import io.quorate.internal.state.Probe;
+import io.quorate.internal.state.ProbeRun;
 import io.quorate.internal.wire.Fact;
 import io.quorate.spi.Ballot;
 import io.quorate.spi.Status;
@@ -12,18 +12,20 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets one undo serve all failures that wait in the log. Before the leader undoes a trial, it runs a {@link Probe}, and drops each
+ * Lets one undo serve all failures that wait in the log. Before the leader undoes a trial, it runs a {@link ProbeRun}, and drops each
  * command that throws there. A drop tells the caller less than a failure, and may hit a good command, so the leader probes only while
  * failures pile up. Owned by the loop.
  */
 final class Probes {
-    /** A failure begins a probe if it has waited this long behind earlier ones. */
+    /** A failure begins a probe if it has waited this long behind earlier ones, or behind this many. */
     private static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final int BACKLOG_FAILURES = 5;
 
     private final VerdictContext replica;
     private final LoggedVerdicts log;
     private final FailureShares shares;
-    private boolean isPossible;
+    private boolean isWorthwhile;
 
     /** False if the last probe has ended before its last entry. */
     private boolean keepsUp = true;
@@ -41,8 +43,8 @@ final class Probes {
     }
 
     void applied(Failures failures) {
-        isPossible = Probe.isPossible(replica.application(), failures);
-        shares.probed(isPossible && keepsUp);
+        isWorthwhile = ProbeRun.isPossible(replica.application(), failures) && shares.cost() >= ProbeRun.COSTLY_NANOS;
+        shares.probed(isWorthwhile && keepsUp);
     }
 
     /**
@@ -63,7 +65,8 @@ final class Probes {
         long thrown = ended.last();
         long skipped = replica.facts().min(Fact.SKIP); // That command may never return.
         long last = Math.min(lastToProbe(log, thrown), Math.min(reach, skipped - 1));
-        if (isPossible && last > thrown && shares.delayOf(thrown) >= BACKLOG_NANOS) {
+        long backlog = Math.min(BACKLOG_NANOS, BACKLOG_FAILURES * shares.cost());
+        if (isWorthwhile && last > thrown && shares.delayOf(thrown) >= backlog) {
             EpochRun epoch = replica.epoch().get();
             Ballot round = epoch.status().round();
             replica.rewind().afterProbe(before, thrown, last, probe -> {
@@ -91,7 +94,7 @@ final class Probes {
     }
 
     /** A session without deadlines would repeat a bad command forever, so every second probe lets one such command fail in a trial. */
-    private void drop(long thrown, Probe probe) {
+    private void drop(long thrown, ProbeRun probe) {
         spared = thrown == spared ? 0 : probe.firstToRepeat();
         probed = probe.last();
         List<Long> indexes =

@@ -64,8 +64,8 @@
  * entry on, one undo serves all failures in the log ({@code Probes}).
  *
  * <ol>
- *   <li>If a failure has waited behind earlier ones, the leader first runs the following entries on the spoiled state, for a limited time.
- *       This {@code Probe} shows nothing, and ends before the next switch, check or {@code Trust} entry.
+ *   <li>If failures are costly, and one has waited behind earlier ones, the leader first runs the following entries on the spoiled state, for a limited time.
+ *       This {@code ProbeRun} shows nothing, and ends before the next switch, check or {@code Trust} entry.
  *   <li>The leader appends a {@code Drop} with the commands that have thrown there. They end as {@code Dropped}, and never as failed,
  *       because the spoiled state may be the cause. Like a failure, a drop needs commands that no trusted process can have shown.
  *   <li>A dropped command of a remote client uses up its sequence, so the later commands of that session go on. The session keeps the

@@ -110,11 +110,11 @@ class ProbeTest {
     }
 
     /** The first entry must throw. */
-    private Probe probe(long nanosPerEntry) {
+    private ProbeRun probe(long nanosPerEntry) {
         EntryBlock block = entries.build();
         applier.beginTrial();
         assertThatThrownBy(() -> applier.apply(block)).isInstanceOf(Thrown.class);
-        return Probe.run(applier, List.of(block), Rulings.NONE, () -> nanos += nanosPerEntry);
+        return ProbeRun.run(applier, List.of(block), Rulings.NONE, () -> nanos += nanosPerEntry);
     }
 
     private int sumAfterDropping(Long... indexes) {
@@ -137,7 +137,7 @@ class ProbeTest {
         add(-1, 0, -2);
         entries.addOfSession(OWN, SystemEntry.OF_LEADER, SystemEntry.due(1));
         add(-3, 1);
-        Probe probe = probe(0);
+        ProbeRun probe = probe(0);
 
         assertThat(application.<Integer>ask(counter -> counter.sum)).isEqualTo(-6);
         assertThat(probe.thrown()).containsExactly(5L, 7L);
@@ -151,7 +151,7 @@ class ProbeTest {
         addInSession(3, 1, false);
         addInSession(4, -1, false);
         addInSession(5, -1, false);
-        Probe probe = probe(0);
+        ProbeRun probe = probe(0);
 
         assertThat(probe.thrown()).containsExactly(4L, 6L, 7L);
         assertThat(probe.firstToRepeat()).isEqualTo(6);
@@ -160,7 +160,7 @@ class ProbeTest {
     @Test
     void aProbeEndsAfterItsTime() {
         add(-1, -1, -1, -1, -1);
-        Probe probe = probe(40_000_000);
+        ProbeRun probe = probe(40_000_000);
 
         assertThat(probe.thrown()).containsExactly(4L, 5L);
         assertThat(probe.last()).isEqualTo(5);
@@ -170,7 +170,7 @@ class ProbeTest {
     void aProbeEndsBeforeAnUnreadableCommandAndDegradesNothing() {
         add(-1, -1);
         entries.add(OWN, 9, new byte[] {99});
-        Probe probe = probe(0);
+        ProbeRun probe = probe(0);
 
         assertThat(probe.thrown()).containsExactly(4L);
         assertThat(probe.last()).isEqualTo(4);

@@ -436,7 +436,8 @@ class LeaderVerdictTest {
         assertThat(crowded)
                 .filteredOn(one -> !one.isCompletedExceptionally())
                 .isNotEmpty()
-                .allMatch(one -> one.join() instanceof Outcome.Overloaded);
+                .as("refused, or in memory also dropped by a probe")
+                .allMatch(one -> one.join() instanceof Outcome.Overloaded || (!isStored && one.join() instanceof Outcome.Dropped));
     }
 
     @Test

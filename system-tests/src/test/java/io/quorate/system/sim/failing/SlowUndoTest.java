@@ -101,9 +101,12 @@ class SlowUndoTest {
     void aMigrationCountsUntilItIsApplied(int millisLater, boolean isEarly) {
         start(inMemory());
         List<String> tried = new ArrayList<>();
-        roll(Shop.second(Shop.plain(Release.FIXED, false, tried::add)), cluster.sim.names());
+        Consumer<String> hangAll = migration -> {
+            tried.add(migration);
+            cluster.sim.names().forEach(name -> Hang.applier(cluster.sim.node(name), 2_000_000));
+        };
+        roll(Shop.second(Shop.plain(Release.FIXED, false, hangAll)), cluster.sim.names());
         cluster.until("the migration", () -> !tried.isEmpty());
-        cluster.sim.names().forEach(name -> Hang.applier(cluster.sim.node(name), 2_000_000));
 
         assertThat(aPauseChangesTheLeaderAfter(millisLater)).isEqualTo(isEarly);
     }

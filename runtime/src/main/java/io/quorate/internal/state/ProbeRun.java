@@ -15,7 +15,10 @@ import java.util.function.LongSupplier;
  * Runs the entries after one that has thrown in a trial, to find the commands that throw, too. The state has half the effect of each
  * such command, so an exception proves nothing, and a replay must follow. Runs on the applier's lane. Afterwards, any thread may read it.
  */
-public final class Probe {
+public final class ProbeRun {
+    /** A failure that takes less time is not worth a probe, whose drops tell the callers less. The shares of the callers limit it instead. */
+    public static final long COSTLY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
     private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Applier applier;
@@ -26,7 +29,7 @@ public final class Probe {
     private long firstToRepeat;
     private long last;
 
-    private Probe(Applier applier, Rulings rulings) {
+    private ProbeRun(Applier applier, Rulings rulings) {
         this.applier = applier;
         this.state = applier.state();
         this.rulings = rulings;
@@ -43,8 +46,8 @@ public final class Probe {
      *
      * @param blocks begin with the entry that has thrown, and contain no switch and no check
      */
-    public static Probe run(Applier applier, List<EntryBlock> blocks, Rulings rulings, LongSupplier nanos) {
-        Probe probe = new Probe(applier, rulings);
+    public static ProbeRun run(Applier applier, List<EntryBlock> blocks, Rulings rulings, LongSupplier nanos) {
+        ProbeRun probe = new ProbeRun(applier, rulings);
         try {
             probe.runAll(blocks, nanos);
         } catch (RuntimeException | Error e) {
