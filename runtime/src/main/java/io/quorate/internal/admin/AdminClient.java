@@ -4,7 +4,6 @@ import io.quorate.api.Change.Progress;
 import io.quorate.api.Change.Result;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.change.DryRun;
-import io.quorate.internal.data.SystemEntry.FailedTimerOrder;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.plugin.Dialer;
@@ -184,11 +183,12 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
     /**
      * Drops failed timers, or lets the leader retry them. Waits until the order is decided, but not for the retries.
      *
+     * @param number the number of one timer, or 0 for all
      * @return the number of timers
      * @throws IOException as for all calls; also if there is no such failed timer
      */
-    public long order(FailedTimerOrder order) throws IOException {
-        return ask(new AdminRequest.OfFailedTimers(order), Long.class);
+    public long orderFailedTimers(boolean drops, long number) throws IOException {
+        return ask(new AdminRequest.OfFailedTimers(drops, number), Long.class);
     }
 
     /**

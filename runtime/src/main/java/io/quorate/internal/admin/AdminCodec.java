@@ -18,7 +18,6 @@ import io.quorate.internal.change.ChangeRequest.RemoveLearner;
 import io.quorate.internal.change.ChangeRequest.TransferLeadership;
 import io.quorate.internal.change.ChangeRequest.UpdateAddress;
 import io.quorate.internal.change.DryRun;
-import io.quorate.internal.data.SystemEntry.FailedTimerOrder;
 import io.quorate.internal.messages.TaggedCodec;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Reception;
@@ -81,8 +80,8 @@ final class AdminCodec {
             .add(
                     10,
                     AdminRequest.OfFailedTimers.class,
-                    (it, out) -> it.order().write(out),
-                    in -> new AdminRequest.OfFailedTimers(FailedTimerOrder.read(in)));
+                    (it, out) -> out.flag(it.drops()).number(it.number()),
+                    in -> new AdminRequest.OfFailedTimers(in.flag(), in.number()));
 
     /** The answers. All except {@link Progress} end a request. {@link Refused} is also the answer to a bad request. */
     static final Codec<Object> ANSWERS = new TaggedCodec<>(Reception.MAX_ANSWER_BYTES)

@@ -63,8 +63,12 @@ public sealed interface AdminRequest {
      */
     record Skip(long index, boolean dryRun) implements AdminRequest {}
 
-    /** Retries or drops failed timers. The answer is their number. */
-    record OfFailedTimers(FailedTimerOrder order) implements AdminRequest {}
+    /** Retries or drops one failed timer, or all of them for the number 0. The answer is their number. */
+    record OfFailedTimers(boolean drops, long number) implements AdminRequest {
+        FailedTimerOrder order() {
+            return new FailedTimerOrder(drops, number);
+        }
+    }
 
     /**
      * Makes a change, or only asks for its steps.

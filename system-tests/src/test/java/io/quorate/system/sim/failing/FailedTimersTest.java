@@ -125,7 +125,7 @@ class FailedTimersTest {
     }
 
     private long order(String node, boolean drops, long timer) throws IOException {
-        return cluster.admin(node).order(new FailedTimerOrder(drops, timer));
+        return cluster.admin(node).orderFailedTimers(drops, timer);
     }
 
     private String follower() {

@@ -437,7 +437,8 @@ class LeaderVerdictTest {
                 .filteredOn(one -> !one.isCompletedExceptionally())
                 .isNotEmpty()
                 .as("refused, or in memory also dropped by a probe")
-                .allMatch(one -> one.join() instanceof Outcome.Overloaded || (!isStored && one.join() instanceof Outcome.Dropped));
+                .allMatch(one -> one.join() instanceof Outcome.Overloaded
+                        || (!isStored && one.join() instanceof Outcome.Dropped));
     }
 
     @Test

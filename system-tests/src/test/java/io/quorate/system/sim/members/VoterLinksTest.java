@@ -103,7 +103,8 @@ class VoterLinksTest {
 
         cluster.change("n1", present -> present.withVoters(NEW).retaining(true)).endsWithoutTrouble(1_000);
 
-        assertThat(idleFrames()).isLessThan(before * 11 / 10);
+        // The protocol's own frames vary by a fifth. A single member that kept telling its links would add a third.
+        assertThat(idleFrames()).isLessThan(before * 5 / 4);
     }
 
     private long idleFrames() {

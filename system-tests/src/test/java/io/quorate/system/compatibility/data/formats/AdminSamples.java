@@ -18,7 +18,6 @@ import io.quorate.internal.admin.ReleaseList;
 import io.quorate.internal.admin.StateCheck;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.change.DryRun;
-import io.quorate.internal.data.SystemEntry.FailedTimerOrder;
 import io.quorate.spi.wire.WireInput;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -76,7 +75,7 @@ final class AdminSamples {
                 new AdminRequest.Types(300),
                 new AdminRequest.Releases(),
                 new AdminRequest.Skip(300, true),
-                new AdminRequest.OfFailedTimers(new FailedTimerOrder(true, 300)));
+                new AdminRequest.OfFailedTimers(true, 300));
     }
 
     private static List<Object> changes() {
