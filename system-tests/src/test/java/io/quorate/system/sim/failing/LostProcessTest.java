@@ -11,6 +11,7 @@ import io.quorate.system.sim.failing.Shop.Release;
 import io.quorate.testkit.sim.SimCluster;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -106,6 +107,35 @@ class LostProcessTest {
         assertThat(sim.names()).allMatch(node -> shop.is(node, State.STATE_MACHINE_BUSY));
         assertThat(sim.leaderships()).isEqualTo(leaderships);
         assertNothingHasFailed();
+    }
+
+    /** Its predecessor may have told that the command has thrown. */
+    @Test
+    void aNewProcessAppliesNothingWithoutAVerdict() {
+        survivors.forEach(node -> cluster.hang(node, FOR_EVER_MICROS));
+        cluster.put(cluster.third, "unjudged");
+        long index = shop.replica(cluster.third).status().last();
+
+        sim.crash(cluster.third);
+        sim.restart(cluster.third);
+        shop.until("the decision", () -> shop.replica(cluster.third).status().decided() >= index);
+        sim.runFor(300);
+
+        assertThat(shop.replica(cluster.third).status().applied()).isLessThan(index);
+    }
+
+    @Test
+    void aProcessThatHasThrownDoesNotTryAgainAlone() {
+        AtomicInteger attempts = new AtomicInteger();
+        shop.upgrade(cluster.third, Shop.throwingOnce(isStored, attempts));
+        shop.untilAllServe();
+        cluster.untilNamed(sim.names());
+        cluster.hang(cluster.follower, 200_000);
+
+        cluster.assertFails(cluster.propose(cluster.third, "bug"));
+
+        assertThat(attempts).hasValue(1);
+        cluster.assertViews(sim.names(), "created", "first");
     }
 
     /** A roll-out that waits for each node's readiness gets through, too. */

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -54,6 +55,9 @@ public final class Shop {
     /** Gets the index of each command or migration whose effect this process may show. */
     private final LongConsumer shown;
 
+    /** Gets the name of each command or migration that the release can handle, and may throw. */
+    private Consumer<String> always = name -> {};
+
     public Shop(Release release) {
         this(release, name -> {}, index -> {});
     }
@@ -66,6 +70,7 @@ public final class Shop {
 
     private void check(String name, Context context) {
         release.check(name);
+        always.accept(name);
         if (context instanceof TrialContext trial) {
             AtomicBoolean isConfirmed = new AtomicBoolean();
             trial.whenConfirmed(() -> isConfirmed.set(true));
@@ -164,7 +169,24 @@ public final class Shop {
     }
 
     static StateMachine<Shop> plain(Release release, boolean isStored, Consumer<String> inTrial, LongConsumer shown) {
-        Supplier<Shop> shops = () -> new Shop(release, inTrial, shown);
+        return firstVersion(() -> new Shop(release, inTrial, shown), isStored);
+    }
+
+    /** Returns the corrected release for one process, which counts its attempts at "bug" and fails in the first. */
+    static StateMachine<Shop> throwingOnce(boolean isStored, AtomicInteger attempts) {
+        Supplier<Shop> shops = () -> {
+            Shop shop = new Shop(Release.FIXED);
+            shop.always = name -> {
+                if (name.equals("bug") && attempts.incrementAndGet() == 1) {
+                    throw new StackOverflowError();
+                }
+            };
+            return shop;
+        };
+        return firstVersion(shops, isStored);
+    }
+
+    private static StateMachine<Shop> firstVersion(Supplier<Shop> shops, boolean isStored) {
         StateMachine<Shop> empty = isStored
                 ? StateMachine.stored(directory -> new ShopStore(directory, shops.get()))
                 : StateMachine.of(shops).snapshots(format(shops));
